@@ -35,9 +35,9 @@ jobs:
         run: |
           npx playwright install --with-deps --only-shell chromium
           sudo apt-get install -y --no-install-recommends webkit2gtk-driver libwebkit2gtk-4.1-0 xvfb
-      - name: Install ffmpeg and eSpeak NG
+      - name: Install ffmpeg, eSpeak NG and Poppler
         if: contains(matrix.stages, 'long') || contains(matrix.stages, 'e2e')
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends ffmpeg espeak-ng
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends ffmpeg espeak-ng poppler-utils
       - run: npm run test:exhaustive -- ${{ matrix.stages }}
         env:
           # The runner comes with Firefox.

@@ -29,11 +29,11 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
-      - name: Install Chromium, WebKit, ffmpeg and eSpeak NG
+      - name: Install Chromium, WebKit, ffmpeg, eSpeak NG and Poppler
         if: matrix.stages == 'slow'
         run: |
           npx playwright install --with-deps --only-shell chromium
-          sudo apt-get install -y --no-install-recommends webkit2gtk-driver libwebkit2gtk-4.1-0 xvfb ffmpeg espeak-ng
+          sudo apt-get install -y --no-install-recommends webkit2gtk-driver libwebkit2gtk-4.1-0 xvfb ffmpeg espeak-ng poppler-utils
       # If Firefox or WebKit is missing or does not start, the run fails.
       - run: npm test -- ${{ matrix.stages }}
         env:

@@ -9,14 +9,14 @@ interface Job {
   readonly steps?: readonly { readonly if?: string; readonly run?: string }[]
 }
 
-test.each(['tests', 'exhaustive'])('%s.yml installs ffmpeg and eSpeak NG for the recorder’s tests', (name) => {
+test.each(['tests', 'exhaustive'])('%s.yml installs the programs that the tests of films and printouts run', (name) => {
   const jobs: Job[] = Object.values(parse(readFileSync(`.github/workflows/${name}.yml`, 'utf8')).jobs)
   const conditions = jobs.flatMap(({ strategy, steps = [] }) =>
     (strategy?.matrix.stages ?? [])
       .flatMap((stages) => stages.match(/\b(long|e2e|slow|all)\b/g) ?? [])
       .map((stage) => ({
         stage,
-        condition: steps.find(({ run }) => /install .*ffmpeg espeak-ng/.test(run ?? ''))?.if,
+        condition: steps.find(({ run }) => /install .*ffmpeg espeak-ng poppler-utils/.test(run ?? ''))?.if,
       })),
   )
 

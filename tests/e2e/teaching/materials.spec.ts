@@ -10,6 +10,7 @@ import { slideTexts } from '../../../src/app/teach/materials/slides/texts.ts'
 import { materialTexts } from '../../../src/app/teach/materials/texts.ts'
 import { FOR_TEACHERS } from '../../../src/app/ui/i18n/forTeachers.ts'
 import { writePlanLink } from '../../../src/runs/plans/planLink.ts'
+import { drawPdfPages } from '../../tools/pdfPages.ts'
 import { audit } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { unfoldForTeachers } from './unfoldForTeachers.ts'
@@ -49,6 +50,38 @@ test('a story prints as one light landscape page per slide, and a QR code opens 
   await expect(page.getByText(/^Step 1 of/)).toBeVisible()
   await page.goto(link)
   await expect(page.getByText(/^Step 5 of/)).toBeVisible()
+})
+
+/** The mean brightness of each square of 16 pixels of a slide, in which antialiasing does not count. */
+function measureSquares({ data, width }: PNG): number[] {
+  const means = Array<number>(80 * 45).fill(0)
+  for (let y = 0; y < 720; y++)
+    for (let x = 0; x < 1280; x++) {
+      const square = (y >> 4) * 80 + (x >> 4)
+      means[square] = (means[square] ?? 0) + (data[4 * (y * width + x) + 1] ?? 0) / 256
+    }
+  return means
+}
+
+test('each page of the slides’ PDF looks like its preview', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await page.goto('./#/sharding?story=one-more-machine')
+  await page.getByRole('button', { name: FOR_TEACHERS.en }).click()
+  for (const name of [materialTexts.en.open, slideTexts.en.prepare]) await page.getByRole('button', { name }).click()
+  await page.getByRole('button', { name: slideTexts.en.print }).waitFor()
+  await page.evaluate(() => Promise.all([...document.images].map((image) => image.decode())))
+  const printed = drawPdfPages(await page.pdf({ preferCSSPageSize: true }), 96).map(measureSquares)
+  const slides = await page.getByRole('dialog').getByRole('article').all()
+  expect(printed).toHaveLength(slides.length)
+
+  for (const [index, slide] of slides.entries()) {
+    // Each slide in turn covers the window.
+    await slide.evaluate((element) => element.setAttribute('style', 'position: fixed; inset: 0; z-index: 1'))
+    const shown = measureSquares(PNG.sync.read(await page.screenshot()))
+    // Poppler draws text and QR codes a little differently.
+    const differing = shown.filter((mean, square) => Math.abs(mean - (printed[index]?.[square] ?? 0)) > 40)
+    expect.soft(differing.length, `slide ${index + 1}`).toBeLessThanOrEqual(15)
+  }
 })
 
 test('a teacher’s plan is saved as well-formed Moodle XML with its pictures, in the chosen language', async ({

@@ -1,0 +1,26 @@
+// Draws the pages of a PDF with Poppler, as its recipient sees them. A browser's print emulation does not paginate.
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { PNG } from 'pngjs'
+import { installFromDebian, runQuietly } from './debian.ts'
+
+const isPresent = () => runQuietly('pdftoppm', ['-v'], 60)
+
+/** Throws if Poppler is missing and cannot be installed. */
+export function drawPdfPages(pdf: Buffer, pixelsPerInch: number): PNG[] {
+  if (!isPresent() && !(installFromDebian('poppler-utils') && isPresent()))
+    throw new Error(
+      'The tests of printouts need Poppler. Install it with `sudo apt-get install poppler-utils` or `brew install poppler`.',
+    )
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-pdf-'))
+  try {
+    execFileSync('pdftoppm', ['-q', '-png', '-r', String(pixelsPerInch), '-', join(folder, 'page')], { input: pdf })
+    return readdirSync(folder)
+      .sort()
+      .map((name) => PNG.sync.read(readFileSync(join(folder, name))))
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
