@@ -11,13 +11,14 @@ import { CSV_STATUSES, HEADINGS, pointsOutOf } from './texts.ts'
 
 /**
  * Formats the marks as CSV: one row per submission, in input order, with a mark from 0 to 1 for each challenge or
- * exercise. A mark that the teacher has yet to decide is empty.
+ * exercise. A mark that the teacher has yet to decide is empty. Each link starts with `site`, the address of Faultline.
  */
 export function marksAsCsv(
   { challenges, students, identical }: Marks,
   language: Language,
   points?: Points,
   adjustments?: Adjustments,
+  site = '',
 ): string {
   const headings = (...keys: (keyof typeof HEADINGS)[]) => keys.map((key) => HEADINGS[key][language])
   const headingRow = [
@@ -48,7 +49,7 @@ export function marksAsCsv(
           ...[why, why && attempt, ...explainGrade(grade)].flatMap((text) => text?.[language] ?? []),
         ]),
       ),
-      links.flatMap(({ link }) => link ?? []).join(' '),
+      links.flatMap(({ link }) => (link ? site + link : [])).join(' '),
       otherIds.join(', '),
       explanation,
       ...(score ? [round(score.earned)] : []),

@@ -1,6 +1,6 @@
 // A teacher marks a class on the page, replays a run, and downloads the grades for Moodle.
 import { readFileSync } from 'node:fs'
-import { csvFormatRows, csvParseRows } from 'd3-dsv'
+import { csvFormatRows, csvParse, csvParseRows } from 'd3-dsv'
 import { readLink, writeLink } from '../../../src/runs/links/link.ts'
 import { loadPatternOf } from '../../../src/runs/patternOfRun.ts'
 import { readAnswer } from '../../exercises/answers.ts'
@@ -52,6 +52,11 @@ test('a teacher marks a Moodle worksheet and replays a run, and the browser stor
   const rows = csvParseRows(readFileSync(await (await download).path(), 'utf8'))
   expect(rows.map(([, , grade]) => grade)).toEqual(['Grade', '5', '20', ''])
 
+  const results = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Download the results' }).click()
+  const [adasRow] = csvParse(readFileSync(await (await results).path(), 'utf8'))
+  expect(adasRow?.Links?.split('?')[0]).toBe(new URL('#/leader-election', page.url()).href)
+
   await replay.click()
   await expect(bar).toContainText('Ada King')
   page.once('dialog', (dialog) => dialog.accept())
@@ -92,7 +97,9 @@ test.describe('in French with the dark theme', () => {
     await page.getByRole('combobox', { name: 'Pattern' }).selectOption('rate-limiter')
     await page.getByRole('checkbox', { name: 'Seau à jetons', exact: true }).check()
     await expect(zoe).toContainText('1 / 2')
-    await page.getByRole('combobox', { name: 'Feuille' }).selectOption('Groupe B')
+    // The browser may have translated the page.
+    await page.getByRole('option', { name: 'Groupe B' }).evaluate((option) => option.replaceChildren('Group B'))
+    await page.getByRole('combobox', { name: 'Feuille' }).selectOption({ label: 'Group B' })
     await expect(page.getByRole('row', { name: /Léo Petit/ })).toContainText('À corriger à la main')
     await page.getByText('Choisir les colonnes').click()
     await audit(page, 'results')

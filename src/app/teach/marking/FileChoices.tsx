@@ -81,7 +81,9 @@ function ReadingDetails({ file, isTableAlone, hasGuessed }: ReadingDetailsProps)
             onChange={(event) => chooseInFile({ sheet: event.target.value })}
           >
             {file.sheets.map((name) => (
-              <option key={name}>{name}</option>
+              <option key={name} value={name}>
+                {name}
+              </option>
             ))}
           </select>
         </label>

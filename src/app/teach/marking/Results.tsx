@@ -12,6 +12,7 @@ import { scoreOf } from '../../../marking/score.ts'
 import { HEADINGS, noFeedbackColumn, noPoints } from '../../../marking/texts.ts'
 import { findTwins } from '../../../marking/twins.ts'
 import { Icon } from '../../../view/icons.tsx'
+import { pageUrl } from '../../lab/share/pageUrl.ts'
 import { saveFile } from '../../ui/browser/saveFile.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -77,7 +78,7 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
         <DownloadButton
           label={texts.downloadResults}
           fileName={texts.resultsFileName}
-          build={points && isComplete ? () => marksAsCsv(marks, language, points, adjustments) : null}
+          build={points && isComplete ? () => marksAsCsv(marks, language, points, adjustments, pageUrl('')) : null}
         />
         {worksheet && worksheet.feedbackIndex >= 0 && (
           <DownloadButton
