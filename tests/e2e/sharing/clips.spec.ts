@@ -1,5 +1,6 @@
 // Exports clips from the lab, a story, a lesson and an explanation, and plays the files.
 import { readFile } from 'node:fs/promises'
+import { createCanvas, loadImage } from '@napi-rs/canvas'
 import type { Page } from '@playwright/test'
 import { statusTexts } from '../../../src/app/display/status/texts.ts'
 import { VIDEO_CONFIG } from '../../../src/app/lab/exports/clip/encoder.ts'
@@ -80,6 +81,27 @@ test('a GIF has every frame, and ends on the picture of the preview', async ({ p
   expect(decoded.frameCount).toBeGreaterThan(20)
   const [atStart = 0, atEnd = 0] = decoded.differences
   expect(atEnd).toBeLessThan(atStart / 3)
+})
+
+test('a dark GIF keeps the colour of a small mark @exhaustive', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' })
+  const lab = labOf(page)
+  await lab.open('#/partitioned-log?until=1s&at=0s', 'overview')
+  await page.getByRole('button', { name: lab.labels.topBar.share, exact: true }).click()
+  await lab.dialog.getByRole('button', { name: exports.openClip }).click()
+  await dialogOf(page).getByRole('combobox', { name: texts.speed }).selectOption('1')
+  await expect(dialogOf(page).getByText(texts.length(5))).toBeVisible()
+  const [download] = await Promise.all([page.waitForEvent('download'), saveButton(page, 'gif').click()])
+  const context = createCanvas(960, 540).getContext('2d')
+  context.drawImage(await loadImage(await readFile(await download.path())), 0, 0)
+  // The key of the playback bar is in the bottom right corner.
+  const { data } = context.getImageData(800, 460, 160, 80)
+  const colours = Array.from({ length: data.length / 4 }, (_, at) => data.subarray(4 * at, 4 * at + 3).join(', '))
+  const failed = await page.evaluate(() => {
+    document.body.style.color = 'var(--tone-bad)'
+    return getComputedStyle(document.body).color
+  })
+  expect([...new Set(colours)].map((colour) => `rgb(${colour})`)).toContain(failed)
 })
 
 test('by default, a clip shows the faults with the lab’s status, and closes on the violation', async ({ page }) => {

@@ -30,7 +30,9 @@ interface GifWriter {
   finish(): Uint8Array<ArrayBuffer>
 }
 
-export function createGifWriter(): GifWriter {
+/** A frame that has one of `keptColours` (red, green and blue) shows it exactly, however few its pixels are. */
+export function createGifWriter(keptColours: readonly (readonly number[])[] = []): GifWriter {
+  const kept = new Set(keptColours.map(([red = 0, green = 0, blue = 0]) => red | (green << 8) | (blue << 16)))
   const gif = GIFEncoder()
   let previous: Uint32Array | undefined
   /** A frame is written once it is known how long it lasts. */
@@ -46,7 +48,7 @@ export function createGifWriter(): GifWriter {
   return {
     add({ data, width, height }, durationMs) {
       const pixels = new Uint32Array(data.buffer, data.byteOffset, width * height)
-      const changes = indexChanges(pixels, previous)
+      const changes = indexChanges(pixels, previous, kept)
       previous = pixels
       if (changes) {
         writePending()
@@ -63,7 +65,11 @@ export function createGifWriter(): GifWriter {
 }
 
 /** Returns null if no pixel has changed. A pixel's lowest byte is its red. */
-function indexChanges(pixels: Uint32Array, previous: Uint32Array | undefined): IndexedFrame | null {
+function indexChanges(
+  pixels: Uint32Array,
+  previous: Uint32Array | undefined,
+  kept: ReadonlySet<number>,
+): IndexedFrame | null {
   const positionsByColour = new Map<number, number[]>()
   for (let position = 0; position < pixels.length; position++) {
     const colour = pixels[position] as number
@@ -74,8 +80,12 @@ function indexChanges(pixels: Uint32Array, previous: Uint32Array | undefined): I
   }
   if (positionsByColour.size === 0) return null
   const ranked = [...positionsByColour]
-    .map(([colour, positions]) => ({ rgb: [colour & 255, (colour >> 8) & 255, (colour >> 16) & 255], positions }))
-    .sort((a, b) => b.positions.length - a.positions.length)
+    .map(([colour, positions]) => ({
+      rgb: [colour & 255, (colour >> 8) & 255, (colour >> 16) & 255],
+      positions,
+      isKept: kept.has(colour & 0xffffff),
+    }))
+    .sort((a, b) => Number(b.isKept) - Number(a.isKept) || b.positions.length - a.positions.length)
   const colours = ranked.slice(0, MAX_COLOURS).map(({ rgb }) => rgb)
   const indices = new Uint8Array(pixels.length)
   for (const { rgb, positions } of ranked) {
