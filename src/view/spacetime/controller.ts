@@ -181,7 +181,7 @@ function renderImage(
   const { palette, camera, input } = state
   const highlighted = input?.selected ?? null
   createRenderer(copy, canvas).paint(
-    { ...viewport, palette, scroll: camera.scroll, highlighted, isAutoScrolling: false },
+    { ...viewport, palette, scroll: camera.scroll, highlighted, isAutoScrolling: false, isImage: true },
     pixelRatio,
   )
   return copy

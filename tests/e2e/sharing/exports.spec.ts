@@ -1,6 +1,7 @@
 // Exports a run in each supported format.
 import { readFile } from 'node:fs/promises'
 import type { Download, Locator, Page } from '@playwright/test'
+import { PNG } from 'pngjs'
 import { SHIVIZ_PARSER } from '../../../src/app/lab/exports/formats/shiviz.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
@@ -147,6 +148,35 @@ test('exports whichever view is visible @exhaustive', async ({ page }) => {
     files.add(svg)
   }
   expect(files.size).toBe(4)
+})
+
+test('an exported space-time diagram has its whole legend, and dims nothing @exhaustive', async ({ page }) => {
+  const lab = labOf(page)
+  await page.setViewportSize({ width: 1000, height: 720 })
+  await lab.open('#/partitioned-log?until=8s&do=crash+b1+at+2s&at=6s')
+  await lab.showView('spaceTime')
+  await expect(lab.diagram).toBeVisible()
+  await page.evaluate(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype
+    const written: string[] = []
+    Object.assign(window, { written })
+    CanvasRenderingContext2D.prototype.fillText = function (...parameters) {
+      if (!this.canvas.isConnected) written.push(parameters[0])
+      fillText.apply(this, parameters)
+    }
+  })
+  const svg = await readText(await exportFromPalette(page, 'svg'))
+  expect(await page.evaluate('written.join(" ")')).toMatch(/^[^…]+$/)
+  const { data, width, height } = PNG.sync.read(Buffer.from(/png;base64,([^"]+)/.exec(svg)?.[1] ?? '', 'base64'))
+  // The bitmap has two pixels per px, and is taller than the diagram by the legend's other rows. The file shows them.
+  expect(height / 2).toBeGreaterThan(((await lab.diagram.boundingBox())?.height ?? height) + 10)
+  expect(Number(/<clipPath id="stage-0"><rect[^>]* height="(\d+)/.exec(svg)?.[1])).toBeCloseTo(height / 2, -0.5)
+  // Dimming would leave no transparent pixel at the right end of the lanes.
+  const opacities = Array.from(
+    { length: height / 2 },
+    (_, y) => data[4 * ((y + (height >> 2)) * width + width - 120) + 3],
+  )
+  expect(opacities).toContain(0)
 })
 
 test('exports a picture, with its faults', async ({ page }) => {

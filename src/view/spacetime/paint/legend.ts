@@ -4,6 +4,7 @@
 import { shortenToFit } from '../../../drawing/canvas/textWidth.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import { messageLabel } from '../../../text/messageNames.ts'
+import { wrapText } from '../../../text/wrapText.ts'
 import { MESSAGE_TONES } from '../../colours.ts'
 import { messageTone, sortMessageTypes } from '../../patternStyles.ts'
 import { addMessageShape } from '../../stage/messages/shapes.ts'
@@ -51,6 +52,7 @@ export function legendOf(
 }
 
 const GAP_PX = 18
+const SYMBOL_PX = 14
 
 export function causalityLegend(texts: SpaceTimeTexts): readonly LegendEntry[] {
   return [
@@ -91,6 +93,27 @@ export function paintConeUnderline(
   context.setLineDash([])
 }
 
+/** Returns rows in which every entry fits whole. One that is longer than a row continues on the next. */
+export function wrapLegend(
+  entries: readonly LegendEntry[],
+  widthOf: (text: string) => number,
+  maxWidth: number,
+): LegendEntry[][] {
+  const rows: LegendEntry[][] = []
+  let left = maxWidth
+  for (const { symbol, text: fullText } of entries)
+    for (const text of wrapText(fullText, (line) => SYMBOL_PX + widthOf(line) < maxWidth)) {
+      const width = SYMBOL_PX + widthOf(text)
+      if (left + width >= maxWidth) {
+        rows.push([])
+        left = 0
+      }
+      rows.at(-1)?.push({ symbol, text })
+      left += width + GAP_PX
+    }
+  return rows
+}
+
 /** Paints the entries from `x` to the right, as many as fit. */
 export function paintLegend(
   context: Context,
@@ -104,7 +127,7 @@ export function paintLegend(
   context.textBaseline = 'middle'
   let left = x
   for (const { symbol, text: fullText } of entries) {
-    const indent = symbol === 'concurrent' ? 0 : 14
+    const indent = symbol === 'concurrent' ? 0 : SYMBOL_PX
     const room = x + maxWidth - left - indent
     const text = shortenToFit(fullText, (candidate) => context.measureText(candidate).width <= room)
     if (text !== fullText && text.length < MIN_SHORTENED_LENGTH) return

@@ -110,9 +110,18 @@ export function paintViolationIcon(context: Context, x: number, y: number, palet
   context.restore()
 }
 
-/**
- * Returns a function that paints the playhead, dims everything after it, and draws a dot for each message in flight.
- */
+/** Dims everything after `t` (µs). */
+export function dimFuture(context: Context, input: OverlayInput, scale: TimeScale, t: number): void {
+  const x = Math.max(0, xOf(scale, t))
+  if (x >= scale.width) return
+  withPlotClip(context, input, () => {
+    context.fillStyle = input.palette.paper
+    context.globalAlpha = 0.52
+    context.fillRect(x, input.scroll, scale.width - x, input.config.layout.plotHeight)
+  })
+}
+
+/** Returns a function that paints the playhead, and a dot for each message in flight. */
 export function createPlayheadPainter() {
   let sprites: Sprites | null = null
   const line: Line = { x1: 0, y1: 0, x2: 0, y2: 0 }
@@ -128,11 +137,6 @@ export function createPlayheadPainter() {
     if (sprites?.colours !== palette || sprites.ratio !== pixelRatio) sprites = createSprites(palette, 5, pixelRatio)
     const { size, dots, copies: duplicateDots } = sprites
     withPlotClip(context, input, () => {
-      context.fillStyle = palette.paper
-      context.globalAlpha = 0.52
-      if (x < scale.width)
-        context.fillRect(Math.max(0, x), input.scroll, scale.width - Math.max(0, x), layout.plotHeight)
-      context.globalAlpha = 1
       if (x < 0 || x > scale.width) return
       context.fillStyle = palette.ink
       context.fillRect(x - 0.75, input.scroll, 1.5, layout.plotHeight)

@@ -10,7 +10,7 @@ import type { DiagramConfig, DiagramData } from '../diagramModel.ts'
 import { type Line, lanesHeight, writeMessageLine } from '../layout.ts'
 import { isDense } from './density.ts'
 import { placeLabels } from './labelPlacement.ts'
-import { causalityLegend, type LegendEntry, legendOf, paintLegend } from './legend.ts'
+import { causalityLegend, type LegendEntry, legendOf, paintLegend, wrapLegend } from './legend.ts'
 import { coversView, createLayer, drawLayer, extendScale, resetLayer } from './offscreenLayer.ts'
 import { paintCones } from './paintCones.ts'
 import { paintFlags } from './paintFlags.ts'
@@ -19,6 +19,7 @@ import { paintLanes } from './paintLanes.ts'
 import { paintDensity, paintMessages } from './paintMessages.ts'
 import {
   createPlayheadPainter,
+  dimFuture,
   type OverlayInput,
   paintAxis,
   paintEvidence,
@@ -37,6 +38,8 @@ export interface RenderInput {
   readonly highlighted: HighlightTarget | null
   /** True while the view scrolls with the playhead. The layers then extend further into the future. */
   readonly isAutoScrolling: boolean
+  /** An image cannot be played or widened, so its future is not dimmed, and it grows to hold its whole legend. */
+  readonly isImage?: boolean
 }
 
 export interface Renderer {
@@ -48,6 +51,8 @@ export interface Renderer {
   readonly dense: boolean
 }
 
+const LEGEND_ROW_PX = 18
+
 /** Creates a renderer for `canvas`. The font is read once from `fontSource`, which must be in the document. */
 export function createRenderer(canvas: HTMLCanvasElement, fontSource: Element = canvas): Renderer {
   const context = canvas.getContext('2d') as CanvasRenderingContext2D
@@ -57,29 +62,42 @@ export function createRenderer(canvas: HTMLCanvasElement, fontSource: Element = 
   const paintPlayhead = createPlayheadPainter()
   const inFlight = createMessageList()
 
+  function measureText(text: string): number {
+    context.font = fonts.font
+    return context.measureText(text).width
+  }
+
   function paint(input: RenderInput, pixelRatio = window.devicePixelRatio || 1): void {
-    const { config, data, palette, view, scroll, frame } = input
+    const { config, data, palette, view, scroll, frame, isImage = false } = input
     const { layout } = config
     const scale: TimeScale = { ...view, width: layout.plotWidth }
-    // fitCanvas multiplies by the screen's ratio, so divide by it first to get exactly `pixelRatio`.
-    fitCanvas(canvas, layout.width, layout.height, pixelRatio / (window.devicePixelRatio || 1))
-    context.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0)
-    context.clearRect(0, 0, layout.width, layout.height)
     layers.prepare(input, scale, pixelRatio)
+    const maxWidth = layout.width - 20
+    const legend = layers.showsCausality() ? causalityLegend(config.texts) : layers.legend()
+    const legendRows = isImage ? wrapLegend(legend, measureText, maxWidth) : [legend]
+    const height = layout.height + LEGEND_ROW_PX * Math.max(0, legendRows.length - 1)
+    // fitCanvas multiplies by the screen's ratio, so divide by it first to get exactly `pixelRatio`.
+    fitCanvas(canvas, layout.width, height, pixelRatio / (window.devicePixelRatio || 1))
+    context.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0)
+    context.clearRect(0, 0, layout.width, height)
     const overlay: OverlayInput = { config, data, palette, scroll, ...fonts }
     withPlotClip(context, overlay, () => {
       layers.draw(context, input, scale, pixelRatio)
       paintEvidence(context, overlay, scale)
     })
     collectMessages(data.index, frame.t, frame.t, inFlight)
+    if (!isImage) dimFuture(context, overlay, scale, frame.t)
     paintPlayhead(context, overlay, scale, frame, inFlight)
     // State titles are painted after the future is dimmed, so that they stay legible.
     withPlotClip(context, overlay, () => paintStateTitles(context, overlay, scale))
     paintFlags(context, overlay, scale)
     paintAxis(context, overlay, scale)
-    const legendBox = { x: 12, y: layout.height - 12, maxWidth: layout.width - 20 }
-    const legend = layers.showsCausality() ? causalityLegend(config.texts) : layers.legend()
-    paintLegend(context, legend, palette, fonts.font, legendBox)
+    for (const [row, entries] of legendRows.entries())
+      paintLegend(context, entries, palette, fonts.font, {
+        x: 12,
+        y: layout.height - 12 + row * LEGEND_ROW_PX,
+        maxWidth,
+      })
   }
   return {
     paint,

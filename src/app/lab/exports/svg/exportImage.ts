@@ -130,8 +130,9 @@ async function drawImage(run: Run, pattern: Pattern): Promise<SvgImage> {
  */
 function drawPanel(views: readonly VisibleView[], label: string, defs: string[]) {
   const drawn = views.map((view) => {
-    const { shapes, root } = drawView(view, defs)
-    return { kind: view.kind, shapes, root, box: root.getBoundingClientRect() }
+    const { shapes, root, overhang = 0 } = drawView(view, defs)
+    const { x, y, width, height } = root.getBoundingClientRect()
+    return { kind: view.kind, shapes, root, box: new DOMRect(x, y, width, height + overhang) }
   })
   const boxes = drawn.map(({ box }) => box)
   // A picture is drawn right up to its edges, and gets its margin from the page.

@@ -12,6 +12,8 @@ export interface ViewSvg {
   readonly shapes: string
   /** The element that the view fills, for its size, colours and font. */
   readonly root: HTMLElement
+  /** How far the shapes reach below it, in px. */
+  readonly overhang?: number
 }
 
 /**
@@ -31,7 +33,7 @@ export function drawView(view: VisibleView, defs: string[]): ViewSvg {
     case 'picture':
       return { root: view.source, shapes: drawElement(view.source, createOutput(view.source, defs)) }
     case 'spaceTime':
-      return { root: view.source.surface, shapes: drawDiagram(view.source, defs) }
+      return drawDiagram(view.source, defs)
   }
 }
 
@@ -71,13 +73,17 @@ function drawUnscaled(root: HTMLElement, draw: () => string): string {
   }
 }
 
-function drawDiagram({ surface, densityNote, renderImage }: DiagramSource, defs: string[]): string {
+function drawDiagram({ surface, densityNote, renderImage }: DiagramSource, defs: string[]): ViewSvg {
   const output = createOutput(surface, defs)
-  const { width, height } = surface.getBoundingClientRect()
+  const box = surface.getBoundingClientRect()
+  const image = renderImage(DIAGRAM_PIXEL_RATIO)
+  const size = { width: box.width, height: (box.width * image.height) / image.width }
   // Use `xlink:href`, because SVG 1.1 viewers do not support plain `href`.
   const link = {
     'xmlns:xlink': 'http://www.w3.org/1999/xlink',
-    'xlink:href': renderImage(DIAGRAM_PIXEL_RATIO).toDataURL(),
+    'xlink:href': image.toDataURL(),
   }
-  return element('image', { width, height, ...link }) + drawElement(surface, output) + drawElement(densityNote, output)
+  const shapes =
+    element('image', { ...size, ...link }) + drawElement(surface, output) + drawElement(densityNote, output)
+  return { root: surface, shapes, overhang: size.height - box.height }
 }
