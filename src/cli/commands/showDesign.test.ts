@@ -37,6 +37,12 @@ describe('draw', () => {
     expect(out).not.toMatch(/var\(|href|url\((?!data:)/)
   })
 
+  test.each([0.5, 7, 30])('it shows the direction of a call, and the rate of %s that the design sets', async (rate) => {
+    const { out } = await runCommand('draw a.json', { 'a.json': designOf('API', rate) })
+    expect(out).toContain(`>${rate}/s</text>`)
+    expect(out.match(/<path [^>]*d="M[^"]*l-9-4.5v9z"/g)).toHaveLength(1)
+  })
+
   test('it follows the language, and leaves out the characters that XML forbids', async () => {
     const { written } = await runCommand('draw a.json --output a.svg', { 'a.json': designOf('A\ud800\uffffB') }, 'fr')
     expect(written['a.svg']).toContain('>AB</text>')

@@ -123,6 +123,12 @@ export function activityOf(design: Design): TraceFold<Activity, DesignTrace> {
   }
 }
 
+/** Gives each client the rate of the design, from which the count of a single second differs by chance. */
+export function withConfiguredRates(activity: Activity, { components }: Design): Activity {
+  const rates = components.flatMap((one) => (one.kind === 'client' ? [[`new ${one.id}`, one.rate]] : []))
+  return { ...activity, lastSecond: { ...activity.lastSecond, ...Object.fromEntries(rates) } }
+}
+
 function failureIn(event: TraceEvent<DesignTrace>): Failure | null {
   if (event.type === 'message.sent') {
     const message = event.message
