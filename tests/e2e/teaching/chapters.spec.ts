@@ -1,5 +1,7 @@
 // A textbook's chapter as a student's way in, as a class and as homework.
+
 import type { Locator, Page } from '@playwright/test'
+import { loadChapterPlans } from '../../../src/app/learn/course/chapters/chapterPlans.ts'
 import { findViolations } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
@@ -123,6 +125,15 @@ test('“Set homework” lists the chapter’s challenges, exercises and practic
   await expect(dialog.getByRole('heading', { level: 4 })).toHaveText([/chapter 5: Coordination$/])
   for (const name of ['Stop the ring', 'Bully election', 'Which timestamps do the events get?'])
     await expect(dialog.getByRole('checkbox', { name: `Select: ${name}` })).toBeVisible()
+  const classParts = (await loadChapterPlans('van-steen-4-ch5')).flatMap(({ parts }) => parts)
+  const marked = await dialog
+    .getByRole('listitem')
+    .filter({ hasText: 'Done in class' })
+    .getByRole('link')
+    .allInnerTexts()
+  expect(marked.map((name) => name.split(' · ')[0]).sort()).toEqual(
+    classParts.flatMap(({ kind, title }) => (kind === 'story' ? [] : title.en)).sort(),
+  )
 
   await dialog.getByRole('searchbox').fill('DDIA 5')
   await expect(dialog.getByRole('heading', { level: 4 })).toHaveText([/: Replication$/, /: Encoding and Evolution$/])

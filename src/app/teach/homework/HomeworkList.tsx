@@ -48,6 +48,7 @@ export function HomeworkList({ hidden }: { readonly hidden: boolean }) {
       </p>
       <PartBrowser
         showsKind
+        marksClassParts
         initialQuery={useUiStore((ui) => ui.homeworkQuery)}
         include={(entry) =>
           (entry.difficulty !== undefined || entry.part.kind === 'practice') &&

@@ -3,6 +3,7 @@ import { type ReactNode, useCallback, useEffect, useState } from 'react'
 import { partLink } from '../../../runs/plans/partLink.ts'
 import type { PlanPart } from '../../../runs/plans/plan.ts'
 import { TEXTBOOKS_LINK } from '../../../session/navigation/router.ts'
+import { listClassParts } from '../../learn/course/chapters/chapterPlans.ts'
 import { filterLibrary, type LibraryEntry, type LibraryGroup, loadLibrary } from '../../learn/course/library.ts'
 import { PART_KIND_NAMES } from '../../learn/course/partKinds.ts'
 import controls from '../../ui/components/controls.module.css'
@@ -15,12 +16,21 @@ interface Props {
   readonly children?: ReactNode
   /** Names each entry's kind, for a list that mixes several. */
   readonly showsKind?: boolean
+  /** Under a chapter, marks the entries that its class plans already have. */
+  readonly marksClassParts?: boolean
   readonly initialQuery?: string
   include(entry: LibraryEntry): boolean
   renderActions(part: PlanPart): ReactNode
 }
 
-export function PartBrowser({ children, showsKind = false, initialQuery = '', include, renderActions }: Props) {
+export function PartBrowser({
+  children,
+  showsKind = false,
+  marksClassParts = false,
+  initialQuery = '',
+  include,
+  renderActions,
+}: Props) {
   const m = useMessages()
   const text = useText()
   const texts = useTexts(partBrowserTexts)
@@ -28,7 +38,11 @@ export function PartBrowser({ children, showsKind = false, initialQuery = '', in
   const [library, setLibrary] = useState<readonly LibraryGroup[] | 'loading' | 'failed'>('loading')
   const load = useCallback(() => void loadLibrary().then(setLibrary, () => setLibrary('failed')), [])
   useEffect(load, [load])
-  const groups = typeof library === 'string' ? [] : filterLibrary(library, query, include)
+  const loaded = typeof library === 'string' ? [] : library
+  const groups = filterLibrary(loaded, query, include).map((group) => ({
+    ...group,
+    classLinks: marksClassParts ? listClassParts(group.card.id, loaded).map((part) => partLink(part, 'en')) : [],
+  }))
   return (
     <div className={css.browser}>
       <div className={css.filters}>
@@ -58,7 +72,7 @@ export function PartBrowser({ children, showsKind = false, initialQuery = '', in
             {m.page.retry}
           </button>
         )}
-        {groups.map(({ card, entries }) => (
+        {groups.map(({ card, entries, classLinks }) => (
           <div key={card.id}>
             <h4>{text(card.title)}</h4>
             <ul>
@@ -69,6 +83,7 @@ export function PartBrowser({ children, showsKind = false, initialQuery = '', in
                     {topic && <small>{` · ${text(topic)}`}</small>}
                   </a>
                   <span className={css.labels}>
+                    {classLinks.includes(partLink(part, 'en')) && <em>{texts.inClass}</em>}
                     {showsKind && <span data-kind={part.kind}>{text(PART_KIND_NAMES[part.kind])}</span>}
                     <span className={css.effort} data-difficulty={difficulty}>
                       {difficulty ? texts.difficulties[difficulty] : m.walkthrough.minutes(part.minutes)}

@@ -6,6 +6,7 @@ const en = {
   loading: 'Loading the patterns…',
   noMatch: 'Nothing matches this filter.',
   tryIt: 'Open in a new tab',
+  inClass: 'Done in class',
   difficulties: difficultyNames.en,
 }
 
@@ -14,6 +15,7 @@ const fr: typeof en = {
   loading: 'Chargement des patterns…',
   noMatch: 'Aucun résultat pour ce filtre.',
   tryIt: 'Ouvrir dans un nouvel onglet',
+  inClass: 'Fait en cours',
   difficulties: difficultyNames.fr,
 }
 

@@ -2,7 +2,7 @@
 import { type Plan, type PlanPart, totalMinutes } from '../../../../runs/plans/plan.ts'
 import { ACTIVITY_MINUTES } from '../activities.ts'
 import { BUILT_INS } from '../builtIns.ts'
-import { type LibraryEntry, loadGroupsOf } from '../library.ts'
+import { type LibraryEntry, type LibraryGroup, loadGroupsOf } from '../library.ts'
 import { chapterPlanIds } from './textbookLinks.ts'
 import { type BookChapter, listChapters, selectMaterial, textbooks } from './textbooks.ts'
 import { nameChapter, textbookTexts } from './texts.ts'
@@ -32,6 +32,15 @@ export async function loadChapterPlans(planId: string): Promise<readonly Plan[]>
     found,
     selectMaterial(found.chapter, library, ({ part }) => part),
   )
+}
+
+/** Returns the parts of a chapter's plans, given the id of its group in the library. Any other group has none. */
+export function listClassParts(groupId: string, library: readonly LibraryGroup[]): readonly PlanPart[] {
+  const found = listChapters(textbooks).find(({ book, number }) => `${book.id}/${number}` === groupId)
+  if (!found) return []
+  const entries = library.flatMap((group) => group.entries)
+  const material = selectMaterial(found.chapter, entries, ({ part }) => part)
+  return buildPlans(found, material).flatMap(({ parts }) => parts)
 }
 
 function buildPlans(found: BookChapter, material: readonly LibraryEntry[]): readonly Plan[] {
