@@ -1,5 +1,6 @@
 // Exam practice: from the lesson to a marked answer, the lab and My progress, and a teacher's handouts.
 import { readFileSync } from 'node:fs'
+import { drawPdfPages } from '../../tools/pdfPages.ts'
 import { audit } from '../support/audit.ts'
 import { dropFile } from '../support/dropFile.ts'
 import { expect, test } from '../support/fixtures.ts'
@@ -82,8 +83,18 @@ test('a teacher finds the practice, prints sheets with a key, and exports a bank
   expect(new Set(tables).size).toBe(8)
   await expect(page.getByRole('article', { name: 'Answer key' }).getByRole('listitem')).toHaveCount(8)
   // Each sheet fills both sides of its paper, so the key starts on a paper of its own.
-  const pdf = await page.pdf({ format: 'Letter' })
-  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(5)
+  const pages = drawPdfPages(await page.pdf({ format: 'Letter' }), 24)
+  expect(pages).toHaveLength(5)
+  const filledShares = pages.map(({ data }) => data.findLastIndex((value) => value < 240) / data.length)
+  for (const front of [0, 2]) expect(filledShares[front]).toBeGreaterThan(0.7)
+
+  // A page takes as many questions as fit.
+  await page.emulateMedia({ media: 'screen' })
+  await page.getByRole('combobox', { name: 'Kind of question' }).selectOption('vote')
+  await page.getByRole('button', { name: 'Print sheets and key' }).click()
+  await page.emulateMedia({ media: 'print' })
+  const front = page.getByRole('article', { name: 'Sheet 1' }).locator('> :first-child')
+  await expect(front.getByRole('heading', { name: /^3\./ })).toBeVisible()
 })
 
 test('practice is a part of a plan, and a slide when the plan is projected', async ({ page }) => {

@@ -32,15 +32,14 @@ export function Handouts({ cards }: { readonly cards: readonly PracticeCard[] })
   const isBusy = job !== null && job !== 'failed'
 
   useEffect(() => {
-    if (!printed) return
     const onAfterPrint = () => setPrinted(null)
     addEventListener('afterprint', onAfterPrint)
-    window.print()
     return () => removeEventListener('afterprint', onAfterPrint)
-  }, [printed])
+  }, [])
 
   async function prepare(card: PracticeCard, count: number, use: 'print' | 'export'): Promise<void> {
     const versions: Version[] = []
+    setPrinted(null)
     setJob({ done: 0, count })
     const practice = await loadPractice(card)
     for await (const version of drawVersions(practice, count)) {

@@ -1,4 +1,6 @@
-// The printed sheets, each on an even number of pages, and then their key. Hidden on screen.
+// The printed sheets, each on an even number of pages, and then their key. They are measured, laid out and printed once mounted.
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { createPortal } from 'react-dom'
 import type { Practice } from '../../../practice/findQuestion.ts'
 import { range } from '../../../practice/numbers.ts'
 import type { Field, Question, Value } from '../../../practice/question.ts'
@@ -15,16 +17,40 @@ interface Props {
   readonly versions: readonly Version[]
 }
 
+const PAGE_RULE = '@page { margin: 10mm }'
+/** The room on US Letter, which is shorter than A4, less a few millimetres in case the printer lays text out differently. */
+const PAGE_HEIGHT_PX = (256 * 96) / 25.4
+
 export function Sheets({ practice: { card, pattern }, versions }: Props) {
   const text = useText()
   const texts = useTexts(handoutTexts)
   const title = `${text(pattern.card.title)} · ${text(card.title)}`
   const sheets = versions.map((questions, index) => ({ name: texts.sheet(index + 1), questions }))
+  const draft = useRef<HTMLDivElement>(null)
+  const [layouts, setLayouts] = useState<readonly (readonly number[])[] | null>(null)
+  useLayoutEffect(() => setLayouts([...(draft.current?.children ?? [])].map(paginate)), [])
+  useEffect(() => {
+    if (layouts) window.print()
+  }, [layouts])
+  const papers = sheets.map(({ name, questions }, index) => (
+    <Sheet
+      key={name}
+      name={name}
+      title={title}
+      questions={questions}
+      pageOf={layouts?.[index] ?? questions.map(() => 0)}
+    />
+  ))
+  if (!layouts)
+    return createPortal(
+      <div ref={draft} className={css.draft}>
+        {papers}
+      </div>,
+      document.body,
+    )
   return (
-    <Printout title={title}>
-      {sheets.map(({ name, questions }) => (
-        <Sheet key={name} name={name} title={title} questions={questions} />
-      ))}
+    <Printout title={title} pageRule={PAGE_RULE}>
+      {papers}
       <article className={css.sheet} aria-label={texts.key}>
         <header>
           <h1>{texts.key}</h1>
@@ -45,25 +71,38 @@ export function Sheets({ practice: { card, pattern }, versions }: Props) {
   )
 }
 
-/** Two of the tallest questions fit under the header, on A4 and on US Letter. */
-const QUESTIONS_PER_PAGE = 2
+/** Returns the page of each question, from 0, given a sheet that has them all on one. */
+function paginate(sheet: Element): number[] {
+  let page = 0
+  let pageTop = sheet.getBoundingClientRect().top
+  return [...sheet.querySelectorAll('section')].map((question) => {
+    const { top, bottom } = question.getBoundingClientRect()
+    if (bottom - pageTop > PAGE_HEIGHT_PX) {
+      page += 1
+      pageTop = top
+    }
+    return page
+  })
+}
 
 interface SheetProps {
   readonly name: string
   readonly title: string
   readonly questions: Version
+  /** The page of each question. */
+  readonly pageOf: readonly number[]
 }
 
 /**
  * Printed on both sides, a sheet must not have the next one or the key on its back. Chromium and Firefox add no page for
  * `break-before: right`, so the pages are counted here.
  */
-function Sheet({ name, title, questions }: SheetProps) {
+function Sheet({ name, title, questions, pageOf }: SheetProps) {
   const text = useText()
   const texts = useTexts(handoutTexts)
-  const pageCount = 2 * Math.ceil(questions.length / (2 * QUESTIONS_PER_PAGE))
+  const pageCount = 2 * Math.ceil((Math.max(...pageOf) + 1) / 2)
   const pages = range(0, pageCount - 1).map((page) =>
-    [...questions.entries()].slice(page * QUESTIONS_PER_PAGE, (page + 1) * QUESTIONS_PER_PAGE),
+    [...questions.entries()].filter(([index]) => pageOf[index] === page),
   )
   return (
     <article className={css.sheet} aria-label={name}>
