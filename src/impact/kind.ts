@@ -1,5 +1,5 @@
 // Sorts what faults have done into one of eight kinds. docs/claims.md gives their meanings. Times are in µs.
-import { isServing, type Level, type Status } from '../pattern-api/status.ts'
+import type { Level, Status } from '../pattern-api/status.ts'
 import { US_PER_MS, US_PER_S } from '../sim/time.ts'
 import { isMoreThanChance } from './chance.ts'
 import { countFailures, type RequestSummary } from './requestSummary.ts'
@@ -60,7 +60,7 @@ export function kindOf(run: Period, healthy: Period, unsent: number): ImpactKind
 
   if (status.level === 'stopped' && healthy.status.level !== 'stopped') return 'down'
   if (status.kind === 'partly-down') return status.kind
-  if (isSilent && !isServing(status)) return 'down'
+  if (isSilent && status.level === null) return 'down'
   if (wasStopped || isSilent || requests.pastSilences.some(isOutage)) return 'interrupted'
   if (hasFailures || isOverdue || hasLostWork) return 'some-failed'
   if (status.kind === 'behind') return status.kind

@@ -111,8 +111,9 @@ export function createJudge(
       return write(withoutClients(present, clients), present)
     const ruling = rule(present, inForce.lines)
     const status = ruling.level === 'working' ? ruling : count(ruling, present, moment)
-    // `behind` also says that clients are served, and a setting that cannot work may bring it back with each request.
-    if (ruling.level !== 'working' && !(warning && ruling.kind === 'behind')) return write(status, present)
+    // Under a setting that cannot work, a backlog or a recovery that no action explains may never end.
+    const isDoubtful = warning && (ruling.kind === 'behind' || (ruling.level === 'degraded' && since <= 0))
+    if (ruling.level !== 'working' && !isDoubtful) return write(status, present)
     const workingSince = previous?.workingSince ?? t
     const from = Math.max(since, workingSince)
     if (!refutesWorking(log, from, present, ruling)) return { ...write(status, present), workingSince }

@@ -56,6 +56,7 @@ const CASES: readonly (readonly [RunDescription, RegExp])[] = [
     { pattern: 'consensus', interventions: ['delay +200ms on * from 2s'] },
     /^stopped: All links add 200 ms\. There is no leader, as a round trip outlasts the election timeout\./,
   ],
+  [{ pattern: 'consensus', parameters: { latency: 200 }, until: '15s' }, /^stopped: .*election timeout/],
   ...[2.2, 3.1].map((at): [RunDescription, RegExp] => [
     {
       pattern: 'write-ahead-log',
@@ -76,6 +77,11 @@ test('a slow bank leaves two-phase commit degraded throughout, and not down', as
   const impact = await reportImpact(run, pattern)
   expect(impact?.changes.map(({ level }) => level)).toEqual([null, 'degraded'])
   expect(impact?.kind).not.toBe('down')
+})
+
+test('a degraded system is not called down, even if its run ends between two successes', async () => {
+  const { impact } = await why({ pattern: 'idempotence', until: '30s', interventions: ['delay +400ms on * from 2s'] })
+  expect(impact).toMatchObject({ kind: 'interrupted', status: { level: 'degraded' } })
 })
 
 test('sagas that pile up have a level', async () => {
