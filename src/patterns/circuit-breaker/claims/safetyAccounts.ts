@@ -6,7 +6,6 @@ import type { Account, AccountStep, Diagram, Violation } from '../../../sim/viol
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
-import { counted } from '../../../text/sentences.ts'
 import type { BreakerSettings } from '../parameters.ts'
 import type { BreakerTrace } from '../protocol/trace.ts'
 
@@ -100,10 +99,8 @@ function findLimit({ trace, all }: BreakerViolation, exit: NodeState | undefined
 
 /** An aside that follows a count of calls, so that the breaker is not blamed for those that it never sent. */
 function includingCopies(calls: readonly TraceEvent<BreakerTrace>[]): LocalizedText {
-  const count = calls.filter(({ type }) => type === 'message.duplicated').length
-  if (count === 0) return { en: '', fr: '' }
-  const { en, fr } = counted(count, ['# duplicate', '# duplicates'], ['# doublon', '# doublons'])
-  return { en: `, including ${en},`, fr: `, dont ${fr},` }
+  const hasCopies = calls.some(({ type }) => type === 'message.duplicated')
+  return hasCopies ? { en: ', counting duplicates,', fr: ', doublons compris,' } : { en: '', fr: '' }
 }
 
 function callsDiagram(since: number, calls: readonly { readonly t: number }[], permitted: number): Diagram {
