@@ -1,5 +1,5 @@
 // Sorts what faults have done into one of eight kinds. docs/claims.md gives their meanings. Times are in µs.
-import type { Level, Status } from '../pattern-api/status.ts'
+import { isServing, type Level, type Status } from '../pattern-api/status.ts'
 import { US_PER_MS, US_PER_S } from '../sim/time.ts'
 import { isMoreThanChance } from './chance.ts'
 import { countFailures, type RequestSummary } from './requestSummary.ts'
@@ -52,6 +52,9 @@ export function kindOf(run: Period, healthy: Period, unsent: number): ImpactKind
     duration >= Math.max(OUTAGE.duration, slowAfter(usualSilence)) && sent >= OUTAGE.sent
   // The last requests may only be as slow as the ones before.
   const isSilent = isOutage(requests.lastSilence) && requests.lastSilence.duration > slowAfter(requests.slowest)
+  // Requests have come back after such a silence before, and the latest may still be on their way.
+  const isAsLong = ({ duration }: RequestSummary['lastSilence']) =>
+    slowAfter(duration + requests.slowest) >= requests.lastSilence.duration
   const wasStopped = hasBeen(run, 'stopped') && !hasBeen(healthy, 'stopped')
   const hasFailures = isMoreThanChance(countFailures(requests.counts) + unsent, countFailures(usual.counts))
   const hasLostWork = status.kind === 'some-failed' && healthy.status.kind !== status.kind
@@ -60,7 +63,7 @@ export function kindOf(run: Period, healthy: Period, unsent: number): ImpactKind
 
   if (status.level === 'stopped' && healthy.status.level !== 'stopped') return 'down'
   if (status.kind === 'partly-down') return status.kind
-  if (isSilent && status.level === null) return 'down'
+  if (isSilent && !isServing(status) && !requests.pastSilences.some(isAsLong)) return 'down'
   if (wasStopped || isSilent || requests.pastSilences.some(isOutage)) return 'interrupted'
   if (hasFailures || isOverdue || hasLostWork) return 'some-failed'
   if (status.kind === 'behind') return status.kind

@@ -46,8 +46,8 @@ export function raftWarnings(settings: ElectionSettings): SettingsWarning[] {
     warnings.push({
       parameters: ['latency', 'electionTimeoutMin'],
       text: {
-        en: `A round trip between servers takes about ${roundTripMs} ms, so the election timeout can expire before the replies arrive, and Raft may never keep a leader. Make the election timeout several times as long as a round trip.`,
-        fr: `Un aller-retour entre serveurs prend environ ${roundTripMs} ms : le timeout d’élection peut expirer avant l’arrivée des réponses, et Raft risque de ne jamais garder de leader. Choisissez un timeout d’élection plusieurs fois supérieur à un aller-retour.`,
+        en: `A round trip between servers takes about ${roundTripMs} ms, so the election timeout can expire before the replies arrive. Raft may then never keep a leader. Make the election timeout several times as long as a round trip.`,
+        fr: `Un aller-retour entre serveurs prend environ ${roundTripMs} ms : le timeout d’élection peut expirer avant l’arrivée des réponses. Raft risque alors de ne jamais garder de leader. Choisissez un timeout d’élection plusieurs fois supérieur à un aller-retour.`,
       },
     })
   return warnings
