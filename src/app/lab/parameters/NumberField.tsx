@@ -45,7 +45,11 @@ export function NumberField({ id, describedBy, value, range, unit, sliderLabel, 
     if (message === null && number !== value) onChange(number)
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key === 'Enter') commit(displayText)
+    if (event.key === 'Enter') {
+      // The change may move the focus to a button, which the same key would then press.
+      event.preventDefault()
+      commit(displayText)
+    }
     if (event.key === 'Escape' && draft !== null) {
       // Mark the key as handled, so that the global Escape shortcut does not also fire.
       event.preventDefault()
