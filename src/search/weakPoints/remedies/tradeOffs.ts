@@ -58,7 +58,14 @@ export function lostPercentOf(design: Design, id: string, { routes }: Losses): n
   return lostPercent({ requests: total('requests'), missed: total('missed') })
 }
 
-/** Gives the figures of the routes that the `helped` objectives count, or else of all, and of each route that gets clearly worse. */
+/** True if a share of missed requests halves, or falls by more than chance. */
+export const fallsClearly = (from: number, to: number): boolean =>
+  to < from && (to <= from / 2 || to < from - CLEAR_POINTS)
+
+/**
+ * Gives the figures of each route that it helps, and of each that gets clearly worse. One figure for all the requests is
+ * only given if it hides no route that is left out.
+ */
 export function describeLosses(
   design: Design,
   helpedIds: readonly string[],
@@ -74,8 +81,11 @@ export function describeLosses(
     const isCounted = targets.some((target) => countsRoute(target, now))
     return { ...now, from, to, isCounted, isWorse: now.missed >= MISSES_MIN && to > from + CLEAR_POINTS }
   })
-  const helped = routes.filter(({ isCounted, from, to }) => isCounted && to < from)
-  const isByRoute = helped.length > 0 && (routes.length === 1 || routes.some(({ isCounted }) => !isCounted))
+  const better = routes.filter(({ isCounted, from, to }) => isCounted && to < from)
+  const clearlyBetter = better.filter(({ from, to }) => fallsClearly(from, to))
+  const helped = clearlyBetter.length > 0 ? clearlyBetter : better
+  const isLeftOut = (one: (typeof routes)[number]) => !one.isCounted || (one.from > 0 && !helped.includes(one))
+  const isByRoute = helped.length > 0 && (routes.length === 1 || routes.some(isLeftOut))
   const worse = routes.length > 1 ? routes.filter(({ isWorse }) => isWorse) : []
   const { outage } = after
   // Without a recovery, the outage of the only route, or of one that got worse, would repeat its figure.

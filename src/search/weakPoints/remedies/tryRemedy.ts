@@ -22,7 +22,14 @@ import { describeRisks } from './describeRisks.ts'
 import * as texts from './remedyTexts.ts'
 import { breaksUnderOtherFault, collapsesUnderSpike, harmsHealthySystem } from './sideEffects.ts'
 import { serverOf } from './symptom.ts'
-import { addedDataHarms, costsMoreThanItSaves, dataObjectivesOf, describeLosses, lostPercentOf } from './tradeOffs.ts'
+import {
+  addedDataHarms,
+  costsMoreThanItSaves,
+  dataObjectivesOf,
+  describeLosses,
+  fallsClearly,
+  lostPercentOf,
+} from './tradeOffs.ts'
 
 export interface TestedRemedy extends Omit<Remedy, 'design' | 'link'> {
   /** The run of the design with the remedy, under the same fault. */
@@ -57,7 +64,7 @@ export async function tryRemedy(
   // A route that stayed down gains by recovering, unless the fault itself now costs it clearly more.
   const improves = (objective: string, after: DesignJobResult) => {
     const [from, to] = [lostPercentOf(design, objective, before.losses), lostPercentOf(design, objective, after.losses)]
-    return before.collapse ? to <= from + CLEAR_POINTS : to < from && (to <= from / 2 || to < from - CLEAR_POINTS)
+    return before.collapse ? to <= from + CLEAR_POINTS : fallsClearly(from, to)
   }
   const savesRequests = (after: DesignJobResult) =>
     rates.length > 0 && (before.collapse ? hasRecovered(after, normal) : reducesLosses(before.losses, after.losses))
