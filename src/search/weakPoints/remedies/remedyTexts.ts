@@ -117,22 +117,6 @@ export function refusesInCalm(before: number, after: number): LocalizedText {
   }
 }
 
-export function leaseTooShort(worker: string, queue: string, leaseMs: number): LocalizedText {
-  const { en, fr } = formatMs(leaseMs)
-  return {
-    en: `Jobs of @${worker} outlast the ${en} lease of @${queue}, so their messages are delivered again. Lengthen the lease first.`,
-    fr: `Des traitements de @${worker} dépassent le bail de ${fr} de @${queue}, donc leurs messages sont livrés à nouveau. Allongez d’abord le bail.`,
-  }
-}
-
-export function leaseTooLong(queue: string, leaseMs: number): LocalizedText {
-  const { en, fr } = formatMs(leaseMs)
-  return {
-    en: `A message whose delivery fails waits for the ${en} lease of @${queue}, which is more than the objective allows. Shorten the lease, if the jobs fit in it, or allow more time.`,
-    fr: `Un message dont la livraison échoue attend la fin du bail de ${fr} de @${queue}, ce qui dépasse le délai de l’objectif. Raccourcissez le bail, si les traitements le permettent, ou accordez plus de temps.`,
-  }
-}
-
 export const CAPS_TRAFFIC: LocalizedText = {
   en: 'A bulkhead also refuses calls when traffic rises, so check the headroom afterwards.',
   fr: 'Un bulkhead refuse aussi des appels quand le trafic augmente : vérifiez ensuite la marge.',
