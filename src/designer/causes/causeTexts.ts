@@ -163,6 +163,28 @@ export function saturated(id: string, measured: ComponentMeasurements): Localize
   }
 }
 
+export interface HotKey {
+  readonly at: string
+  /** The load balancer that hashes the keys. The shards of a cache need none. */
+  readonly balancer: string | undefined
+  /** Its share of the component's calls. */
+  readonly percent: number
+}
+
+export function hotKey({ at, balancer, percent }: HotKey): LocalizedText {
+  const share = Math.round(percent)
+  const reason = balancer
+    ? {
+        en: `@${balancer} hashes each key to a single replica`,
+        fr: `le hachage de @${balancer} envoie chaque clé à un seul réplica`,
+      }
+    : { en: 'each key is on a single shard', fr: 'chaque clé réside sur un seul shard' }
+  return {
+    en: `One hot key made up ${share}% of the calls to @${at}, and ${reason.en}.`,
+    fr: `Une clé chaude représentait ${share} % des appels à @${at}, et ${reason.fr}.`,
+  }
+}
+
 export interface Wait extends WorkerWait {
   readonly caller: string
   /** True if most of the wait was for calls that were lost. */

@@ -18,6 +18,7 @@ import type { Cause, TracedViolation } from './cause.ts'
 import * as texts from './causeTexts.ts'
 import { findFailover } from './failover.ts'
 import { failureOf, followRequest } from './followRequest.ts'
+import { findHotKey } from './hotKey.ts'
 import { findReactions } from './reactions.ts'
 import { findSpentBudget } from './spentBudget.ts'
 
@@ -40,11 +41,8 @@ export function causeOfMissedRequests(design: Design, objective: RequestObjectiv
   const ids = new Set(missed.map(({ invoked }) => invoked.id))
   const endUs = missed.reduce((latest, { completed }) => Math.max(latest, completed?.t ?? outcomes.nowUs), 0)
   const fates = measureDesign(design, trace, { untilUs: endUs, includes: ({ id }) => ids.has(id) })
-  const load = measureDesign(design, trace, {
-    fromUs: first.invoked.t,
-    untilUs: Math.max(last.invoked.t, missedAt(first, target)),
-    includes: () => false,
-  })
+  const period = { fromUs: first.invoked.t, untilUs: Math.max(last.invoked.t, missedAt(first, target)) }
+  const load = measureDesign(design, trace, { ...period, includes: () => false })
 
   // A request that is still waiting at the end is explained by where it waits.
   const errors = fates.failures.filter(({ cause }) => cause !== 'unanswered')
@@ -56,6 +54,7 @@ export function causeOfMissedRequests(design: Design, objective: RequestObjectiv
   const time = totalMs >= NOTABLE_SHARE * target.withinMs ? notable(fates.time, ({ meanMs }) => meanMs) : []
   const bottleneck = findBottleneck(design, load)
   const mainClient = bottleneck ? findMainClient(design, bottleneck, load) : undefined
+  const hotKey = bottleneck ? findHotKey(design, bottleneck, trace, period, ids) : undefined
   const spentBudget = findSpentBudget(design, trace, missed)
   const failover = findFailover(design, violation, missed)
   const sharedBreaker = describeSharedBreaker(design, failures)
@@ -86,6 +85,7 @@ export function causeOfMissedRequests(design: Design, objective: RequestObjectiv
         .filter(({ activity }) => activity === 'pool')
         .map((pool) => texts.timeSpent([pool], missed.length)),
       bottleneck !== null && summarizeBottleneck(design, bottleneck, load),
+      hotKey && texts.hotKey(hotKey),
       bottleneck !== null && mainClient && texts.mainClient(bottleneck, mainClient),
       spentBudget && texts.budgetSpent(spentBudget),
     ]),
@@ -96,6 +96,7 @@ export function causeOfMissedRequests(design: Design, objective: RequestObjectiv
       sharedBreaker,
       spentBudget && texts.budgetSpent(spentBudget),
       ...(bottleneck ? describeBottleneck(design, bottleneck, load) : []),
+      hotKey && texts.hotKey(hotKey),
       objective.kind === 'success' && wholeRun.missed.length > missed.length && texts.inWholeRun(wholeRun),
     ]),
     holdUp: findHoldUp(design, load, followed.invoked),

@@ -1,7 +1,8 @@
 // Remedies on the calls to a failing component: timeouts, retries, idempotency keys and circuit breakers.
-import type { Breaker, Connection, Design, Retry } from '../../../designer/design.ts'
+import type { Breaker, Component, Connection, Design, Retry } from '../../../designer/design.ts'
 import * as schema from '../../../designer/document/schema.ts'
 import { outlastedTimeouts } from '../../../designer/document/warnings.ts'
+import { findComponent, stepsOf } from '../../../designer/document/wiring.ts'
 import { editConnection } from '../../../designer/editing/changes.ts'
 import { defaultTimeoutMs } from '../../../designer/editing/links.ts'
 import { reaches } from '../../../designer/editing/reach.ts'
@@ -12,6 +13,8 @@ import { editConnections } from './designEdits.ts'
 import { type Symptom, timeLimitMs } from './symptom.ts'
 
 const TIMEOUT_PER_P99 = 3
+/** An optional call that times out only degrades its response, so it needs less of a margin. */
+const OPTIONAL_TIMEOUT_PER_P99 = 1.5
 const TIMEOUT_MS_MIN = 100
 /** With fewer calls, their p99 says too little. */
 const CALLS_MIN = 20
@@ -36,8 +39,8 @@ function healthyP99Ms({ design, latencies }: Measured, { from, to }: Connection)
   )
 }
 
-export function safeTimeoutMs(measured: Measured, connection: Connection): number {
-  return roundTimeout(Math.max(TIMEOUT_MS_MIN, TIMEOUT_PER_P99 * healthyP99Ms(measured, connection)), Math.ceil)
+export function safeTimeoutMs(measured: Measured, connection: Connection, perP99 = TIMEOUT_PER_P99): number {
+  return roundTimeout(Math.max(TIMEOUT_MS_MIN, perP99 * healthyP99Ms(measured, connection)), Math.ceil)
 }
 
 /** True if the change leaves a call less time than its own timeouts and retries allow. */
@@ -52,6 +55,26 @@ export function timeOut(symptom: Symptom): Design | undefined {
   return suspect && editConnections(design, suspect.id, (connection) => shortenTimeout(symptom, connection))
 }
 
+/** A timeout covers a whole connection, so a single step that needs the response makes it required. */
+export function isOptional(design: Design, { from, to }: Connection): boolean {
+  const calls = stepsOf(findComponent(design, from) as Component).filter(
+    ({ step }) => 'call' in step && step.call === to,
+  )
+  return calls.length > 0 && calls.every((call) => call.isOptional)
+}
+
+/** A request still waits for an optional call, whether the delay is in its callee or further down. */
+export function hurryOptionalCalls(symptom: Symptom): Design | undefined {
+  const { design, suspect, bottleneck, cause } = symptom
+  const slow = suspect?.id ?? bottleneck?.id ?? cause.time[0]?.at
+  if (!slow) return undefined
+  return editConnections(design, null, (connection) =>
+    isOptional(design, connection) && reaches(design, connection.to, slow, 'calls')
+      ? shortenTimeout(symptom, connection, OPTIONAL_TIMEOUT_PER_P99)
+      : {},
+  )
+}
+
 /** Gives a timeout to each of the connections on which lost calls hold workers. */
 export function freeWorkers(measured: Measured, { calls }: HeldWorkers): Design {
   return editConnections(measured.design, null, (connection) =>
@@ -62,9 +85,9 @@ export function freeWorkers(measured: Measured, { calls }: HeldWorkers): Design 
 }
 
 /** The timeout also leaves their time to the calls that the callee makes. */
-function shortenTimeout(measured: Measured, connection: Connection): Partial<Connection> {
+function shortenTimeout(measured: Measured, connection: Connection, perP99 = TIMEOUT_PER_P99): Partial<Connection> {
   const { from, to, timeoutMs: presentMs = Number.POSITIVE_INFINITY } = connection
-  const safeMs = safeTimeoutMs(measured, connection)
+  const safeMs = safeTimeoutMs(measured, connection, perP99)
   const inner = [...outlastedTimeouts(editConnection(measured.design, from, to, { timeoutMs: safeMs }))]
   const innerMs = inner.filter(({ outer }) => outer.from === from && outer.to === to).map((one) => one.innerMs + 1)
   const timeoutMs = roundTimeout(Math.max(safeMs, ...innerMs), Math.ceil)

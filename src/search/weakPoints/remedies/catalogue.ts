@@ -142,8 +142,24 @@ const CATALOGUE: readonly (readonly Entry[])[] = [
       contains: 'drain',
     },
   ],
+  [
+    {
+      id: 'no-hashing',
+      en: 'least-connections balancing instead of hashing',
+      fr: 'la répartition au moindre nombre de connexions plutôt que par hachage',
+      propose: load.stopHashing,
+    },
+  ],
   [{ id: 'timeout', en: 'a timeout', fr: 'un timeout', propose: calls.timeOut, facesSpike: true }],
   [
+    {
+      id: 'optional-timeout',
+      en: 'a short timeout on an optional call',
+      fr: 'un timeout court sur un appel facultatif',
+      propose: calls.hurryOptionalCalls,
+      contains: 'timeout',
+      facesSpike: true,
+    },
     {
       id: 'cache-bypass',
       en: 'a cache timeout and capacity behind the cache',

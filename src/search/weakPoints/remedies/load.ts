@@ -1,11 +1,11 @@
 // Remedies that limit the load, steer it or add capacity for it.
-import type { Connection, Design } from '../../../designer/design.ts'
+import type { Connection, Design, LoadBalancer } from '../../../designer/design.ts'
 import { defaultBurst } from '../../../designer/document/completeDesign.ts'
 import { findOverloads } from '../../../designer/document/overloads.ts'
 import { clientsOf, sourcesOf, stepsOf, targetsOf } from '../../../designer/document/wiring.ts'
 import { editComponent, editConnection, findConnection, targetOf } from '../../../designer/editing/changes.ts'
 import { reaches } from '../../../designer/editing/reach.ts'
-import { autoscaleOf } from '../../../designer/nodeIds.ts'
+import { autoscaleOf, nodeIdsOf } from '../../../designer/nodeIds.ts'
 import { roundTimeout } from '../../../designer/roundTimeout.ts'
 import { timeOut } from './calls.ts'
 import { editCachedCalls, editConnections } from './designEdits.ts'
@@ -113,16 +113,29 @@ export function coalesce({ design, bottleneck }: Symptom): Design {
   return editCachedCalls(design, ({ call }) => (call === bottleneck?.id ? { coalesce: true } : {}))
 }
 
-export function preferIdleReplicas({ design, fault, suspect }: Symptom): Design | undefined {
-  if (fault?.kind !== 'slow' || !suspect || suspect.replicas === 1) return undefined
+/** Switches to least connections the load balancers that use this algorithm in front of the server. */
+function rebalance(
+  design: Design,
+  server: Server | undefined,
+  algorithm: LoadBalancer['algorithm'],
+): Design | undefined {
+  if (!server || nodeIdsOf(server).length === 1) return undefined
   return serversOf(design)
     .filter(
       (one) =>
-        one.kind === 'load-balancer' &&
-        one.algorithm === 'round-robin' &&
-        targetsOf(design, one.id).includes(suspect.id),
+        one.kind === 'load-balancer' && one.algorithm === algorithm && targetsOf(design, one.id).includes(server.id),
     )
     .reduce((next, { id }) => editComponent(next, id, { algorithm: 'least-connections' }), design)
+}
+
+export function preferIdleReplicas({ design, fault, suspect }: Symptom): Design | undefined {
+  return fault?.kind === 'slow' ? rebalance(design, suspect, 'round-robin') : undefined
+}
+
+/** Hashing keeps a key on its replica, however hot the key or slow the replica. */
+export function stopHashing(symptom: Symptom): Design | undefined {
+  const { design, fault, suspect } = symptom
+  return rebalance(design, fault?.kind === 'slow' ? suspect : overloadedIn(symptom), 'hash')
 }
 
 export function serveStale({ design, fault, suspect }: Symptom): Design {

@@ -127,6 +127,16 @@ export const CUTS_WRITES: LocalizedText = {
   fr: 'Comparez ce timeout à vos appels réels les plus lents : une écriture dont l’appel expire peut tout de même être appliquée.',
 }
 
+export const CUTS_OPTIONAL_CALLS: LocalizedText = {
+  en: 'Even without a fault, an optional call that takes longer gives a degraded response.',
+  fr: 'Même sans panne, un appel facultatif qui dépasse ce délai donne une réponse dégradée.',
+}
+
+export const LOSES_AFFINITY: LocalizedText = {
+  en: 'A key then no longer stays on one replica, which sticky sessions and local caches rely on. That cost is not simulated.',
+  fr: 'Une clé ne reste alors plus sur le même réplica, ce dont dépendent les sessions persistantes et les caches locaux. Ce coût n’est pas simulé.',
+}
+
 export const RETRIES_MULTIPLY: LocalizedText = {
   en: 'Calls further down are also retried, so the attempts multiply, within this budget.',
   fr: 'Des appels en aval sont eux aussi retentés : les tentatives se multiplient, dans la limite de ce budget.',
