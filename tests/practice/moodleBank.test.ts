@@ -79,7 +79,7 @@ describe.for(practiceCards)('$id', { tags: ['long'] }, (card) => {
       },
     )
 
-  // docs/teaching.md tells teachers that guessing or copying earns less than two thirds of the marks.
+  // docs/moodle.md tells teachers that guessing or copying earns less than two thirds of the marks.
   test('guessing or copying earns no more than teachers are told', () => {
     const bank = exportBank('en')
     const means = rollup(

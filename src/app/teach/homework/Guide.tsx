@@ -1,5 +1,5 @@
 // Shows a page of the documentation, built from the same Markdown. A link to another page opens it in a dialog, so
-// closing that brings the reader back to the link.
+// closing that brings the reader back to the link. Screenshots are left out, to keep the site's archive small.
 import '../../learn/lesson/prose.css'
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import { anchorOf, GUIDE_PAGES } from './guidePages.ts'
 
-/** The pages that the app's own buttons open, and the rules of marking. */
-const GUIDES = [...GUIDE_PAGES.keys()].filter((file) => /^(accessibility|grading|homework|hosting)\./.test(file))
+/** The pages that the app's own buttons open, and the guides to which they lead. */
+const GUIDES = [...GUIDE_PAGES.keys()].filter((file) =>
+  /^(accessibility|command-line|designer|grading|homework|hosting|learning|moodle|teaching)\./.test(file),
+)
 
 async function findInPage(file: string, pattern: RegExp): Promise<string[]> {
   const html = (await GUIDE_PAGES.get(file)?.()) ?? ''
