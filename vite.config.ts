@@ -11,6 +11,7 @@ import { offline } from './build/offline.ts'
 import { previews } from './build/previews/previews.ts'
 import { protocolSources } from './build/protocolSources.ts'
 import { sourceStamp } from './build/sourceStamp.ts'
+import { withoutDrafts } from './build/withoutDrafts.ts'
 import { workerEntry } from './build/workerEntry.ts'
 
 const { site, repository } = readAddresses()
@@ -27,6 +28,7 @@ export default defineConfig({
   plugins: [
     react(),
     workerEntry(),
+    { ...withoutDrafts(), apply: 'build' },
     copyCardsIntoCatalogue(),
     lesson(),
     protocolSources(),

@@ -5,6 +5,7 @@ import { defineConfig, type Plugin } from 'vitest/config'
 import { boundImports } from './build/boundImports.ts'
 import { lesson } from './build/lesson.ts'
 import { builtThreads } from './build/threads.ts'
+import { withoutDrafts } from './build/withoutDrafts.ts'
 
 const UNIT = [
   'src/**/*.test.{ts,tsx}',
@@ -35,7 +36,7 @@ const uncachedModules: Plugin = {
 }
 
 export default defineConfig({
-  plugins: [lesson(), boundImports(), builtThreads(), uncachedModules],
+  plugins: [lesson(), boundImports(), builtThreads(), withoutDrafts(), uncachedModules],
   test: {
     environment: 'node',
     setupFiles: ['tests/tools/seedProperties.ts'],

@@ -7,10 +7,11 @@ import { licences } from './licences.ts'
 import { lookFiles } from './lookFiles.ts'
 import { sourceStamp } from './sourceStamp.ts'
 import { threads } from './threads.ts'
+import { withoutDrafts } from './withoutDrafts.ts'
 
 export default defineConfig({
   publicDir: false,
-  plugins: [threads(), declarations(), lookFiles(), licences(), sourceStamp()],
+  plugins: [withoutDrafts(), threads(), declarations(), lookFiles(), licences(), sourceStamp()],
   ssr: {
     noExternal: true,
     external: ['xstate', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync', '@napi-rs/canvas'],

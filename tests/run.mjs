@@ -5,7 +5,7 @@
 //   npm run test:exhaustive           the same stages, with every case
 //   npm test -- lint types            the named stages; `quick`, `slow` and `all` name groups
 //   npm test -- changed               the quick checks that the uncommitted and unpushed changes can affect
-//   npm test -- pattern saga          the quick checks of one pattern (see `patternStages`)
+//   npm test -- pattern saga          the quick checks of one pattern or draft (see `patternStages`)
 //   npm run test:exhaustive -- long   every case of the named stages
 //   npm run test:exhaustive -- saga   every test of one pattern, one exercise or the designer (see tools/subjects.ts)
 //
@@ -89,6 +89,14 @@ const patternStages = (id) => ({
   lint: { ...allStages.lint, command: `biome check --error-on-warnings src/patterns/${id}` },
 })
 
+/** A draft has no tests of its own, so its claim gets more random runs, whose result its author wants to read. */
+const draftStages = (id) => ({
+  types: allStages.types,
+  situation: { command: `node --import tsx tests/patterns/checkDraft.ts ${id}` },
+  claims: { command: `npm run -s sim -- check ${id} --runs 200`, showsOutput: true },
+  lint: { ...allStages.lint, command: `biome check --error-on-warnings src/drafts/${id}` },
+})
+
 /** The stages for the tests of one subject. A runner that is given no file would run them all, so it is left out. */
 function subjectStages({ own, shared, titles, browser = [] }, filter = '') {
   const stage = (command, files, count) => files.length > 0 && { command: `${command} ${files.join(' ')}`, count }
@@ -134,7 +142,7 @@ function countPlaywright({ stats, suites }) {
 
 /** Runs a stage and returns its test counts and its time, with a reason if it failed. */
 async function runStage(name, isAlone) {
-  const { command, count, mayBeEmpty } = stages[name]
+  const { command, count, mayBeEmpty, showsOutput } = stages[name]
   const isLive = isTerminal && isAlone
   if (isLive) console.log(`\n── ${name} ──`)
   const start = performance.now()
@@ -152,7 +160,7 @@ async function runStage(name, isAlone) {
     count && existsSync(reportPath(name)) ? count(JSON.parse(readFileSync(reportPath(name), 'utf8'))) : null
   const isEmpty = count && !mayBeEmpty && !counts?.passed && !counts?.skipped
   const failure = status !== 0 ? 'it failed' : isEmpty ? 'no test ran' : null
-  if (!isLive && failure) console.log(Buffer.concat(output).toString())
+  if (!isLive && (failure || showsOutput)) console.log(Buffer.concat(output).toString())
   if (!isLive)
     console.log(`${name}: ${failure ? 'failed' : 'ok'}${counts ? `, ${counts.passed} tests passed` : ''} (${time})`)
   return { name, counts, time, failure }
@@ -213,9 +221,12 @@ async function stagesOfPattern(id) {
   const { patternFolders } = await tsImport('./patterns/shape/folder.ts', import.meta.url)
   const ids = patternFolders()
   if (ids.includes(id)) return patternStages(id)
+  const { drafts } = await tsImport('../src/drafts/drafts.ts', import.meta.url)
+  const draftIds = drafts.map((draft) => draft.id)
+  if (draftIds.includes(id)) return draftStages(id)
   const { unknownName } = await tsImport('../src/sim/interventions/syntax/unknownName.ts', import.meta.url)
   exitWithError(
-    `${unknownName({ en: 'pattern', fr: 'de pattern' }, id, ids).en} To add a pattern, run \`npm run new-pattern -- ID\`.`,
+    `${unknownName({ en: 'pattern', fr: 'de pattern' }, id, [...ids, ...draftIds]).en} To start one, run \`npm run new-pattern -- ID --draft\`.`,
   )
 }
 

@@ -27,6 +27,7 @@ export const LAYERS: readonly Layer[] = [
   { path: 'pattern-api/', packages: ['xstate'] },
   { path: 'pattern-parts/', packages: ['xstate'] },
   { path: 'drawing/', packages: ['react', 'd3-*'], avoids: ['pattern-parts/'] },
+  { path: 'drafts/', packages: ['xstate'], avoids: ['drawing/'] },
   { path: 'patterns/', packages: ['xstate'] },
   { path: 'templates/', packages: ['xstate'], avoids: ['patterns/'] },
   { path: 'exercises/' },

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { createPattern, STARTER_FOLDER, STARTER_TEST_FILES } from './createPattern.ts'
+import { createDraft, createPattern, STARTER_FOLDER, STARTER_TEST_FILES } from './createPattern.ts'
 import { listingsFor } from './listings.ts'
 import { deriveNames } from './names.ts'
 
@@ -14,7 +14,13 @@ const LISTS = listingsFor(deriveNames(ID)).map(({ path }) => path)
 let root: string
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'faultline-'))
-  for (const path of [STARTER_FOLDER, ...STARTER_TEST_FILES, ...LISTS])
+  for (const path of [
+    STARTER_FOLDER,
+    'src/templates/starter-draft',
+    'src/drafts/drafts.ts',
+    ...STARTER_TEST_FILES,
+    ...LISTS,
+  ])
     cpSync(join(PROJECT, path), join(root, path), { recursive: true })
 })
 afterEach(() => rmSync(root, { recursive: true }))
@@ -28,9 +34,9 @@ function readEverything(): string[][] {
   })
 }
 
-function expectRefusal(id: string, message: string): void {
+function expectRefusal(id: string, message: string, create = createPattern): void {
   const before = readEverything()
-  expect(() => createPattern(root, id)).toThrow(message)
+  expect(() => create(root, id)).toThrow(message)
   expect(readEverything()).toEqual(before)
 }
 
@@ -58,7 +64,7 @@ test.each(['', 'Ring', 'token ring', 'token_ring', 'ring-', '2pc', 'raft-2', 'é
   (id) => expectRefusal(id, 'is not a valid id'),
 )
 
-test.each(['saga', 'health-check', 'primer', 'blank-page', 'glossary', 'starter-pattern'])(
+test.each(['saga', 'health-check', 'primer', 'blank-page', 'glossary', 'designer', 'starter-pattern'])(
   'refuses the taken id “%s”, and changes nothing',
   (id) => expectRefusal(id, 'is taken'),
 )
@@ -71,4 +77,19 @@ test('never writes into an existing folder', () => {
 test('changes nothing if one of the lists is not found', () => {
   writeFileSync(join(root, 'docs/patterns.md'), '# Patterns\n')
   expectRefusal(ID, 'The list in docs/patterns.md was not found')
+})
+
+test('a draft is two short files and a line in one list', () => {
+  const { created, edited } = createDraft(root, ID)
+  expect(created.toSorted()).toEqual([`src/drafts/${ID}/pattern.ts`, `src/drafts/${ID}/protocol.ts`])
+  expect(created.map(read).join('').split('\n').length).toBeLessThanOrEqual(150)
+  for (const path of created) expect(read(path)).not.toMatch(/starter/i)
+  expect(edited).toEqual(['src/drafts/drafts.ts'])
+})
+
+test('a draft cannot take the id of a pattern or of another draft, but a pattern can take that of a draft', () => {
+  createDraft(root, ID)
+  expectRefusal('saga', 'is taken', createDraft)
+  expectRefusal(ID, `src/drafts/${ID} already exists`, createDraft)
+  expect(createPattern(root, ID).created).toContain(`src/patterns/${ID}/pattern.ts`)
 })

@@ -58,3 +58,11 @@ export function listingsFor({ id, title, camelCase }: Names): readonly Listing[]
     },
   ]
 }
+
+export function draftListingFor(id: string): Listing {
+  return {
+    path: 'src/drafts/drafts.ts',
+    after: /^const LOADERS\b.* = \{/m,
+    addition: `\n  '${id}': () => import('./${id}/pattern.ts'),`,
+  }
+}

@@ -20,7 +20,7 @@ import type { Overrides, Parameter, SettingsOf, SettingsWarning } from './parame
 import { predictionsOf } from './prediction.ts'
 import type { Remedy } from './remedy.ts'
 import type { RequestButton, RequestResult } from './requestButton.ts'
-import { type MessageStyle, type Role, RoleError } from './role.ts'
+import { DefinitionError, type MessageStyle, type Role } from './role.ts'
 import type { EndedRequest, StatusRules } from './status.ts'
 import type { Walkthrough } from './walkthrough.ts'
 
@@ -243,7 +243,7 @@ interface SettingsDependentParts<S extends Settings> {
 /**
  * A pattern as its author writes it. The remaining fields of `Pattern` are derived from the roles, or have a default.
  */
-type PatternDefinition<List extends readonly Parameter[]> = NoInfer<SettingsDependentParts<SettingsOf<List>>> &
+export type PatternDefinition<List extends readonly Parameter[]> = NoInfer<SettingsDependentParts<SettingsOf<List>>> &
   Pick<
     Pattern,
     'card' | 'roles' | 'untilMs' | 'speed' | 'describeRecord' | 'describeChange' | 'signedMetrics' | 'ratioMetrics'
@@ -301,7 +301,7 @@ export function definePattern<List extends readonly Parameter[]>(typedDefinition
 function checkRoles({ card, roles }: Pick<Pattern, 'card' | 'roles'>): void {
   for (const [name, role] of Object.entries(roles)) {
     const mistake = findRoleMistake(role)
-    if (mistake) throw new RoleError(`The role “${name}” of ${card.id} ${mistake}`)
+    if (mistake) throw new DefinitionError(`The role “${name}” of ${card.id} ${mistake}`)
   }
 }
 
@@ -321,7 +321,7 @@ function findRoleMistake({ machine, title, show, states, client }: Partial<Role>
 function checkNodes({ card, roles }: Pick<Pattern, 'card' | 'roles'>, topology: Topology): Topology {
   const node = topology.nodes.find(({ role }) => !Object.hasOwn(roles, role))
   if (!node) return topology
-  throw new RoleError(
+  throw new DefinitionError(
     `The node “${node.id}” of ${card.id} has the unknown role “${node.role}”. Add that role to \`roles\`, or use one of these: ${Object.keys(roles).join(', ')}.`,
   )
 }

@@ -160,5 +160,5 @@ export function defineRole<
   return { ...role, show, states } as Role<ContextOf<Machine>>
 }
 
-/** A mistake in a pattern's roles. Its message is for the pattern's author, in English. */
-export class RoleError extends Error {}
+/** A mistake in a pattern's roles, or in a draft. Its message is for the pattern's author, in English. */
+export class DefinitionError extends Error {}

@@ -1,12 +1,14 @@
 // Loads a pattern by its id, or by the id of one of its parts (a smaller pattern that it includes, with its own
 // catalogue card).
 
+import { drafts } from '../drafts/drafts.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { unknownName } from '../sim/interventions/syntax/unknownName.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { blankPage, primer, type RegistryEntry, registry } from './registry.ts'
 
-const ENTRIES: readonly RegistryEntry[] = [...registry, primer, blankPage]
+/** Drafts come last, so that a draft yields to the complete pattern that is made from it. */
+const ENTRIES: readonly RegistryEntry[] = [...registry, primer, blankPage, ...drafts]
 
 /** Importing a module again resolves its address again, which costs as much as simulating a short run. */
 const loadedPatterns = new Map<RegistryEntry, Pattern>()

@@ -5,7 +5,7 @@ import { BLANK_PAGE } from '../exercises/blank-page/card.ts'
 import { challengesAndTasks } from '../pattern-api/challenge.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { challengeRun, runOfCard, situationRun } from '../pattern-api/initialRuns.ts'
-import { RoleError } from '../pattern-api/role.ts'
+import { DefinitionError } from '../pattern-api/role.ts'
 import { formerDefaults } from '../pattern-api/settings.ts'
 import { PATTERN_NOT_LOADED, unknownPattern } from '../patterns/loadPattern.ts'
 import type { Intervention } from '../sim/intervention.ts'
@@ -159,7 +159,7 @@ async function readPattern(
   }
   if (draft.design !== undefined) fail(errorTexts.designWithPattern, 'design')
   const pattern = await load(id).catch((error) =>
-    fail(error instanceof RoleError ? { en: error.message, fr: error.message } : PATTERN_NOT_LOADED),
+    fail(error instanceof DefinitionError ? { en: error.message, fr: error.message } : PATTERN_NOT_LOADED),
   )
   return pattern ? { pattern } : fail(unknownPattern(id), 'pattern')
 }

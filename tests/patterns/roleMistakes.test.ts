@@ -1,7 +1,7 @@
 // Makes the likely mistakes in a role of the starter, and checks that each message says where it is and what to add.
 import { describe, expect, test } from 'vitest'
 import { definePattern, type Pattern } from '../../src/pattern-api/definePattern.ts'
-import { defineRole, type Role, RoleError } from '../../src/pattern-api/role.ts'
+import { DefinitionError, defineRole, type Role } from '../../src/pattern-api/role.ts'
 import { reducerMachine } from '../../src/pattern-parts/node/reducerMachine.ts'
 import { simulateSpec } from '../../src/pattern-parts/testing/simulate.ts'
 import { roles } from '../../src/templates/starter-pattern/content/roles.ts'
@@ -28,7 +28,7 @@ describe('loading the pattern fails for', () => {
     [{ show: undefined }, 'needs a `show` function and `states`. Add them, or build the role with `defineRole`'],
     [{ client: true }, 'has `client: true`, but ignores requests. Add an `invoke` handler'],
   ])('a role with %o', (changes, message) => {
-    expect(() => withStore(changes)).toThrow(RoleError)
+    expect(() => withStore(changes)).toThrow(DefinitionError)
     expect(() => withStore(changes)).toThrow(`The role “store” of starter-pattern ${message}`)
   })
 })

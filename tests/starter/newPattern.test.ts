@@ -1,14 +1,15 @@
-// Runs `npm run new-pattern` in a copy of the project, then the checks that the new pattern must pass. The starter
-// itself is type-checked and linted with the rest of the project.
+// Runs `npm run new-pattern` in a copy of the project, then the checks that a new pattern and a new draft must pass.
+// The starters themselves are type-checked and linted with the rest of the project.
 import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 
 const PROJECT = join(import.meta.dirname, '../..')
 /** The id that the guide uses, unless someone has followed it in this clone. */
 const ID = existsSync(join(PROJECT, 'src/patterns/token-ring')) ? 'made-by-test' : 'token-ring'
+const DRAFT = 'drafted-by-test'
 const copy = mkdtempSync(join(tmpdir(), 'faultline-'))
 
 function run(command: string) {
@@ -24,11 +25,21 @@ function expectSuccess(command: string): string {
   return output
 }
 
+/** Changes a file of the copy until the end of the test. */
+function edit(path: string, before: string, after: string): void {
+  const file = join(copy, path)
+  const source = readFileSync(file, 'utf8')
+  expect(source).toContain(before)
+  writeFileSync(file, source.replace(before, after))
+  onTestFinished(() => writeFileSync(file, source))
+}
+
 beforeAll(() => {
   const files = readdirSync(PROJECT, { withFileTypes: true }).filter((entry) => entry.isFile() && entry.name !== '.git')
   for (const name of ['build', 'docs', 'gallery', 'record', 'src', 'tests', ...files.map((file) => file.name)])
     cpSync(join(PROJECT, name), join(copy, name), { recursive: true })
   symlinkSync(join(PROJECT, 'node_modules'), join(copy, 'node_modules'), 'junction')
+  expectSuccess(`npm run -s new-pattern -- ${DRAFT} --draft`)
   expectSuccess(`npm run -s new-pattern -- ${ID}`)
 })
 afterAll(() => rmSync(copy, { recursive: true }))
@@ -50,17 +61,14 @@ test('its claim holds in random runs', () => {
 })
 
 test('the command line names a role that lacks its machine', () => {
-  const file = join(copy, `src/patterns/${ID}/content/roles.ts`)
-  const source = readFileSync(file, 'utf8')
-  writeFileSync(file, source.replace('machine: storeMachine,', ''))
+  edit(`src/patterns/${ID}/content/roles.ts`, 'machine: storeMachine,', '')
   const { output } = run(`npm run -s sim -- run ${ID}`)
-  writeFileSync(file, source)
   expect(output).toContain(`The role “store” of ${ID} has no machine.`)
 })
 
 test('the new and the edited files are formatted', () => {
   expectSuccess(
-    `npx --no -- biome check --linter-enabled=false src/patterns/${ID} src/patterns/catalogue.ts src/app/learn/course`,
+    `npx --no -- biome check --linter-enabled=false src/patterns/${ID} src/patterns/catalogue.ts src/app/learn/course src/drafts`,
   )
 })
 
@@ -68,5 +76,41 @@ test('the same id is refused the second time', () => {
   expect(run(`npm run -s new-pattern -- ${ID}`)).toEqual({
     status: 2,
     output: `The id “${ID}” is taken: it is already in src/patterns/registry.ts. Nothing was changed.\n`,
+  })
+})
+
+describe('the new draft', () => {
+  const protocol = `src/drafts/${DRAFT}/protocol.ts`
+  const checkDraft = `node --import tsx tests/patterns/checkDraft.ts ${DRAFT}`
+  const sweep = `npm run -s sim -- check ${DRAFT} --runs 50`
+
+  test('violates its claim in its situation, and in no random run', () => {
+    expectSuccess(checkDraft)
+    expect(expectSuccess(sweep)).toContain('no violation in 50 runs')
+  })
+
+  test('with a bug, fails in a random run that its author can replay', () => {
+    edit(protocol, '[save, SYNC, reply]', '[save, reply]')
+    const { status, output } = run(sweep)
+    const [replay = ''] = /npm run -s sim -- run .*/.exec(output) ?? []
+    expect(status).toBe(1)
+    expect(run(replay).output).toMatch(/✗ +increasing-tickets/)
+  })
+
+  test('is told of a message to a node that does not exist', () => {
+    edit(protocol, "send('sequencer'", "send('server'")
+    expect(run(checkDraft).output).toMatch(/The node “client” stops the situation with an error: .*server/)
+  })
+
+  test('is told why it cannot be loaded', () => {
+    edit(`src/drafts/${DRAFT}/pattern.ts`, 'crash sequencer', 'crush sequencer')
+    expect(run(`npm run -s sim -- run ${DRAFT}`).output).toMatch(/cannot be loaded: .*“crush sequencer at 3s”/)
+  })
+
+  test.each(['vite.config.ts', 'build/package.config.ts'])('is left out of the build by %s', (config) => {
+    const script = `node --import tsx tests/starter/bundleLoader.ts ${config}`
+    const modules = expectSuccess(script)
+    expect(modules).toContain('src/patterns/registry.ts')
+    expect(modules).not.toContain(`src/drafts/${DRAFT}`)
   })
 })

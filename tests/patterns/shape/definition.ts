@@ -43,7 +43,7 @@ export function findDuplicateIds(where: string, list: readonly { readonly id: st
 }
 
 /** Checks that a variant's default parameter values make a valid run. */
-function checkDefaults(pattern: Pattern, variant: string): string[] {
+export function checkDefaults(pattern: Pattern, variant: string): string[] {
   const defaults = {
     ...resolveSettings(pattern, variant, {}),
     ...pattern.variants.find(({ id }) => id === variant)?.defaults,
@@ -52,7 +52,7 @@ function checkDefaults(pattern: Pattern, variant: string): string[] {
   return problems.map(({ where, why }) => `The defaults of variant “${variant}”, \`${where}\`: ${why.en}`)
 }
 
-function checkSituation(pattern: Pattern, situation: Situation): string[] {
+export function checkSituation(pattern: Pattern, situation: Situation): string[] {
   const { id, variant, parameters, seed, untilMs, atMs = 0 } = situation
   const where = `Situation “${id}”`
   const lines = situation.interventions.map((line) => parseLine(line))

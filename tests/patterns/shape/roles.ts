@@ -15,11 +15,13 @@ import { findDuplicateIds } from './definition.ts'
 export function findRoleProblems(pattern: Pattern): string[] {
   return [
     ...Object.entries(pattern.roles).flatMap(([role, { machine, states }]) => checkStateStyles(role, machine, states)),
-    ...pattern.variants.flatMap(({ id }) => [...checkTopology(pattern, id), ...checkCharts(pattern, id)]),
+    ...pattern.variants.flatMap(({ id }) =>
+      [checkTopology, checkNodeNames, checkCharts].flatMap((check) => check(pattern, id)),
+    ),
   ]
 }
 
-function checkStateStyles(role: string, machine: Role['machine'], styles: Role['states']): string[] {
+export function checkStateStyles(role: string, machine: Role['machine'], styles: Role['states']): string[] {
   if (!hasStatechart(machine)) return []
   const chartStates = statechartOf(machine).states.filter(({ path, kind }) => path !== '' && kind !== 'history')
   const states = [...new Set([...stateNames(machine.root), ...chartStates.map(({ path }) => path)])]
@@ -33,7 +35,7 @@ function checkStateStyles(role: string, machine: Role['machine'], styles: Role['
   ]
 }
 
-function checkTopology(pattern: Pattern, variant: string): string[] {
+export function checkTopology(pattern: Pattern, variant: string): string[] {
   const settings = resolveSettings(pattern, variant, {})
   const { nodes, links } = pattern.topology(settings, variant, 1)
   const where = `\`topology\` of variant “${variant}”`
@@ -44,11 +46,15 @@ function checkTopology(pattern: Pattern, variant: string): string[] {
       .flatMap(({ a, b }) => [a, b])
       .filter((endpoint) => !ids.includes(endpoint))
       .map((endpoint) => `${where}: a link leads to “${endpoint}”, which is not a node.`),
-    ...nodes
-      .filter(({ id, name }) => !name && /^[a-z]{2,}$/i.test(id) && !Object.hasOwn(FRENCH_NODE_NAMES, id))
-      .map(({ id }) => `\`topology\`: the node “${id}” has no display name. Give it a \`name\` in both languages.`),
   ]
   return [...problems, ...checkStart(pattern, variant)]
+}
+
+function checkNodeNames(pattern: Pattern, variant: string): string[] {
+  const { nodes } = pattern.topology(resolveSettings(pattern, variant, {}), variant, 1)
+  return nodes
+    .filter(({ id, name }) => !name && /^[a-z]{2,}$/i.test(id) && !Object.hasOwn(FRENCH_NODE_NAMES, id))
+    .map(({ id }) => `\`topology\`: the node “${id}” has no display name. Give it a \`name\` in both languages.`)
 }
 
 /** Starts the nodes. The kernel reports a machine or a `show` that fails. */
