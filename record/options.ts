@@ -23,10 +23,10 @@ export const USAGE = `npm run record -- [SUBJECT…] [OPTIONS]
       --seconds N       records only the start of each video
       --size WxH        scales the picture, such as 640x360 for a draft (default ${LAYOUT_SIZE.width}x${LAYOUT_SIZE.height})
       --fps N           the frames per second, such as 10 for a draft (default ${DEFAULT_FPS})
-npm run record -- --gif FILE | --lesson FILE | --lab FILE
-    Makes one of the docs' pictures: docs/demo.gif, docs/lesson.png or docs/lab.png.`
+npm run record -- --gif FILE | --lesson FILE | --lab FILE | --guides FOLDER
+    Makes the docs' pictures: docs/demo.gif, docs/lesson.png, docs/lab.png, or the guides' screenshots in docs/.`
 
-const PICTURE_NAMES = ['gif', 'lesson', 'lab'] as const
+const PICTURE_NAMES = ['gif', 'lesson', 'lab', 'guides'] as const
 /** The countdown has room for two digits. */
 const PAUSE_RANGE = [0, 99] as const
 /** With fewer frames, playback would take the gaps between them for a hidden tab, and slow down. */
@@ -71,6 +71,7 @@ export function parseOptions(args: string[]): Options {
     gif: text,
     lesson: text,
     lab: text,
+    guides: text,
     help: flag,
   }
   const { positionals, values } = parseArgs({ args, allowPositionals: true, options })
@@ -79,7 +80,7 @@ export function parseOptions(args: string[]): Options {
   const picture = name && { name, path: values[name] ?? '' }
   const argumentCount = positionals.length + Object.keys(values).filter((option) => option !== 'help').length
   if (picture && (picture.path === '' || argumentCount > 1))
-    throw usageError(`--${picture.name} takes a file name and no other arguments.`)
+    throw usageError(`--${picture.name} takes a path and no other arguments.`)
   const maxSeconds = Number(values.seconds ?? Number.POSITIVE_INFINITY)
   if (!(maxSeconds > 0)) throw usageError('--seconds takes a number greater than 0.')
   if (lang !== 'en' && lang !== 'fr') throw usageError(`Unknown language “${lang}”. Use --lang en or --lang fr.`)

@@ -8,7 +8,7 @@ import { chromiumArgs, findChromium } from '../tests/tools/chromium.ts'
 import { findEncoders, VIDEO_FORMATS, type VideoFormat } from './ffmpeg.ts'
 import { type Film, findFilms } from './films.ts'
 import type { Options } from './options.ts'
-import { photographLab, photographLesson, recordDemo } from './recordDemo.ts'
+import { photographGuides, photographLab, photographLesson, recordDemo } from './recordDemo.ts'
 import { formatScript, writeScript } from './script.ts'
 import { isRecordingFolder, prepareVoice } from './voice.ts'
 import { writeVideo } from './writeVideo.ts'
@@ -26,7 +26,11 @@ export async function record(options: Options): Promise<void> {
   const { picture, lang } = options
   if (picture) {
     const { browser, baseUrl, close } = await openApp()
-    return writeFile(picture.path, await PICTURES[picture.name](browser, baseUrl).finally(close))
+    if (picture.name !== 'guides')
+      return writeFile(picture.path, await PICTURES[picture.name](browser, baseUrl).finally(close))
+    const screenshots = await photographGuides(browser, baseUrl).finally(close)
+    for (const [file, png] of screenshots) writeFile(join(picture.path, file), png)
+    return
   }
   const films = await findFilms(options.subjects)
   if (!options.writesScript) return writeVideos(films, options)

@@ -1,10 +1,12 @@
-// Records the docs' pictures: an animation of a user's faults being answered and of an explanation, a page of a lesson, and the lab.
+// Records the docs' pictures: an animation of a user's faults being answered and of an explanation, a page of a lesson, the lab and the guides' screens.
 // The page's clock is stepped from frame to frame, so the animation does not depend on the machine's speed.
 import type { Browser, Page } from '@playwright/test'
 import { PNG } from 'pngjs'
 import { createGifWriter } from '../src/app/lab/exports/clip/gifWriter.ts'
 import { whyTexts } from '../src/app/lab/why/texts.ts'
+import { markingTexts } from '../src/app/teach/marking/texts.ts'
 import { en } from '../src/app/ui/i18n/allTexts.ts'
+import type { Language, LocalizedText } from '../src/text/localizedText.ts'
 
 /** Five of the browser's frames. */
 const FRAME_MS = 80
@@ -15,6 +17,8 @@ const EXPLANATION_MS = 6000
 /** Any time that the page's clock cannot have reached between being installed and being stopped. */
 const START_MS = 3_600_000
 const MAX_LOADING_FRAMES = 2000
+/** Finding the weak points simulates every fault. */
+const SEARCH_TIMEOUT_MS = 600_000
 
 /** The start of a lab's playback, at the automatic speed. */
 interface Shot {
@@ -37,6 +41,9 @@ interface GifFrame {
   readonly durationMs: number
 }
 
+/** Brings an open page to the state that its picture shows. */
+type Preparation = (page: Page, language: Language) => Promise<void>
+
 const SHOTS: readonly Shot[] = [
   {
     link: '#/leader-election?situation=your-turn',
@@ -55,6 +62,20 @@ const SHOTS: readonly Shot[] = [
 const LESSON_LINK = '#/lesson/circuit-breaker'
 const LAB_LINK =
   '#/leader-election?situation=your-turn&do=crash+n3+at+2s&do=crash+n2+at+5s&do=crash+n1+at+8s&do=restart+n2+at+14s&at=19s&end'
+const QUESTION_LINK = '#/circuit-breaker?story=when-a-service-fails&step=counting-errors'
+
+const ATTEMPT = 'https://example.edu/#/leader-election?challenge=two-leaders&do='
+/** An invented class. */
+const ANSWERS: LocalizedText = {
+  en: `Name;Link;Explanation
+Ada King;${ATTEMPT}partition+n1,n2+%7C+n3,n4,n5+at+2s;Each side of the partition elects its own leader.
+Ben Okoro;${ATTEMPT}cut+n4--n5+from+2s+to+2.1s;The leader’s heartbeats no longer reach n4.
+Chloe Tan;${ATTEMPT}cut+n5->*+from+3s;The others think that n5 has crashed, and replace it.`,
+  fr: `Nom;Lien;Explication
+Alice Roux;${ATTEMPT}partition+n1,n2+%7C+n3,n4,n5+at+2s;Chaque côté de la partition élit son propre leader.
+Bilal Haddad;${ATTEMPT}cut+n4--n5+from+2s+to+2.1s;Les heartbeats du leader ne parviennent plus à n4.
+Chloé Tran;${ATTEMPT}cut+n5->*+from+3s;Les autres croient que n5 a planté, et le remplacent.`,
+}
 
 /** The desktop layout, scaled down to the width of a README. */
 const PAGE_OPTIONS = {
@@ -153,11 +174,56 @@ export function photographLab(browser: Browser, baseUrl: string): Promise<Buffer
   return photograph(browser, baseUrl + LAB_LINK, (page) => page.getByRole('heading', { name: 'Working' }).waitFor())
 }
 
-async function photograph(browser: Browser, url: string, prepare: (page: Page) => Promise<void>): Promise<Buffer> {
+/** Returns the guides' screenshots, by file name. The designer's guide has no French page. */
+export async function photographGuides(browser: Browser, baseUrl: string): Promise<Map<string, Buffer>> {
+  const shoot = (link: string, prepare: Preparation, language: Language) =>
+    photograph(browser, baseUrl + link, prepare, language)
+  return new Map([
+    ['teaching.png', await shoot(QUESTION_LINK, projectQuestion, 'en')],
+    ['teaching.fr.png', await shoot(QUESTION_LINK, projectQuestion, 'fr')],
+    ['homework.png', await shoot('#/marking', markClass, 'en')],
+    ['homework.fr.png', await shoot('#/marking', markClass, 'fr')],
+    ['designer.png', await shoot('#/designer', findWeakPoints, 'en')],
+  ])
+}
+
+async function projectQuestion(page: Page): Promise<void> {
+  await page.locator('legend').waitFor()
+  await page.keyboard.press('p')
+  await page.locator('[data-slide-state] legend').waitFor()
+}
+
+async function markClass(page: Page, language: Language): Promise<void> {
+  const file = { name: 'class.csv', mimeType: 'text/csv', buffer: Buffer.from(ANSWERS[language]) }
+  await page.locator('input[type=file]').first().setInputFiles(file)
+  // This button is enabled once every row has been marked.
+  await page.getByRole('button', { name: markingTexts[language].downloadMarks }).click({ trial: true })
+  await page.mouse.move(0, 0)
+}
+
+async function findWeakPoints(page: Page): Promise<void> {
+  // The table and its first remedy need this height.
+  await page.setViewportSize({ ...PAGE_OPTIONS.viewport, height: 900 })
+  await page.getByRole('button', { name: 'Small shop' }).click()
+  await page.getByRole('tab', { name: 'Weak points' }).click()
+  page.setDefaultTimeout(SEARCH_TIMEOUT_MS)
+  await page.getByText(/^The design holds/).waitFor()
+  await page.getByRole('button', { name: /^Suggestions goes silent/ }).click()
+  await page.getByText(/ found\.$/).waitFor()
+  const pause = page.locator('[aria-keyshortcuts=Space][title=Pause]')
+  if (await pause.isVisible()) await pause.click()
+}
+
+async function photograph(
+  browser: Browser,
+  url: string,
+  prepare: Preparation,
+  locale: Language = 'en',
+): Promise<Buffer> {
   // With reduced motion, a figure waits on the frame that shows its point.
-  const page = await browser.newPage({ ...PAGE_OPTIONS, deviceScaleFactor: 1, reducedMotion: 'reduce' })
+  const page = await browser.newPage({ ...PAGE_OPTIONS, locale, deviceScaleFactor: 1, reducedMotion: 'reduce' })
   await page.goto(url)
-  await prepare(page)
+  await prepare(page, locale)
   const png = await takeStableScreenshot(page)
   await page.close()
   return png
