@@ -40,7 +40,10 @@ const DESIGNS: { id: string; document: object; byHand?: readonly Edit[] }[] = [
   ...TEMPLATES.map((template) => ({ id: template.id, document: designOfTemplate(template, 'en') })),
 ]
 
-/** Normal operation first, and then the worst. To save time, it leaves out the replicas that are cut off, which look like silent ones. */
+/**
+ * Normal operation first, and then the worst. To save time, it leaves out the replicas that are cut off, which look like silent ones,
+ * and the longer faults, which get no remedies.
+ */
 async function requiredFailures(table: Table) {
   const { design } = table
   const faults = allFaultsOf(design).filter(

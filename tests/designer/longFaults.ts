@@ -6,10 +6,9 @@ import { writeDesign } from '../../src/designer/document/writeDesign.ts'
 import { designOfTemplate } from '../../src/designer/templates/template.ts'
 import { TEMPLATES } from '../../src/designer/templates/templates.ts'
 import { allFaultsOf, FAULT_FROM_US, LONG_FAULT_US } from '../../src/search/weakPoints/faults.ts'
+import { judgeLongCase } from '../../src/search/weakPoints/longCases.ts'
 import { formatCell } from '../../src/search/weakPoints/reportParts.ts'
-import { judgeCase } from '../../src/search/weakPoints/table.ts'
 import { printIntervention } from '../../src/sim/interventions/syntax/print.ts'
-import { US_PER_S } from '../../src/sim/time.ts'
 import { EXAMPLE_DESIGNS, exampleDesign } from '../tools/exampleDesigns.ts'
 import { tableOf } from '../tools/weakPoints.ts'
 import { answerTo } from './edits.ts'
@@ -37,19 +36,21 @@ for (const { name, document } of chosen) {
   const { design } = table
   // A rolling restart has a length of its own, and a replica that is cut off looks like a silent one.
   for (const fault of allFaultsOf(design).filter(({ kind }) => kind !== 'rolling-restart' && kind !== 'cut-off')) {
-    const cell = await judgeCase(table, fault)
+    const cell = await judgeLongCase(table, fault)
     if (formatCell(design, { ...cell, pileUp: null, heldWorkers: null }, 'en') !== '✓') continue
 
     const run = table.runOf(design, fault, FAULT_FROM_US + LONG_FAULT_US)
     const judges = Object.keys(cell.verdicts)
-    const { firstMiss, limit } = await table.simulate({ run, judges, stopAtAny: judges, skipsRecovery: true })
+    const job = { run, judges, stopAtAny: judges, explains: judges, skipsRecovery: true, drains: true }
+    const { violations, limit } = await table.simulate(job)
+    const [firstMiss] = violations
     if (limit) throw new Error(`A run of ${name} reached the limit “${limit}”.`)
 
     const warnings = [cell.pileUp && 'pile-up', cell.heldWorkers && 'held workers'].filter(Boolean).join(' and ')
     const kind = `${warnings || 'no warning'}, ${firstMiss ? 'missed' : 'not missed'}`
     counts.set(kind, (counts.get(kind) ?? 0) + 1)
     const lines = run.interventions.map(printIntervention).join(', ')
-    const miss = firstMiss ? ` (${firstMiss.objective}, at ${Math.round(firstMiss.atUs / US_PER_S)} s)` : ''
+    const miss = firstMiss ? ` (${firstMiss.objective}, at ${Math.round(firstMiss.at / 1000)} s)` : ''
     if (warnings || firstMiss) console.log(`${name}: ${lines}: ${kind}${miss}`)
   }
 }

@@ -35,7 +35,6 @@ export const HEALTHY: DesignJobResult = {
   droppedMessages: null,
   heldWorkers: null,
   growth: null,
-  firstMiss: null,
   failures: {},
   tooFewRequests: [],
   finalPercent: 100,

@@ -2,18 +2,22 @@
 
 import type { Design } from '../../designer/design.ts'
 import { shownWarnings } from '../../search/weakPoints/findings.ts'
-import { inCatalogueOrder, nameRemedies } from '../../search/weakPoints/remedies/catalogue.ts'
+import {
+  createParagraphWriter,
+  groupByBrief,
+  groupByConsequence,
+  type Paragraph,
+} from '../../search/weakPoints/paragraphs.ts'
+import { inCatalogueOrder } from '../../search/weakPoints/remedies/catalogue.ts'
 import {
   describeBriefly,
-  describeEnding,
-  describeRemedy,
-  explainedViolations,
   failuresOf,
   faultTableOf,
   formatCell,
   formatConclusion,
   formatStepTime,
   hasDetails,
+  replayOf,
 } from '../../search/weakPoints/reportParts.ts'
 import { weakPointsTexts } from '../../search/weakPoints/reportTexts.ts'
 import type { Case, FaultCase, SystemCase, WeakPoints } from '../../search/weakPoints/weakPoints.ts'
@@ -24,17 +28,26 @@ export function formatWeakPoints(design: Design, result: WeakPoints, language: L
   const texts = weakPointsTexts[language]
   const { withoutFaults, objectives, summary, headroom, assumptions } = result
   const { required, others } = failuresOf(result)
-  const details = (heading: string, tried: Case) => formatDetails(heading, tried, language)
+  const writeParagraph = createParagraphWriter(design, language, (ids) => ids.join(', '))
+  const details = (heading: string, tried: Case) =>
+    hasDetails(tried) ? formatDetails(heading, tried, writeParagraph(tried), language) : []
   const titleOf = (tried: FaultCase | SystemCase) =>
     'title' in tried ? tried.title[language] : tried.interventions.join(', ')
-  const briefs = others.map((tried) => `    ${texts.cause(titleOf(tried), describeBriefly(design, tried, language))}`)
+  const briefs = groupByBrief(design, others).map(
+    (group) => `    ${texts.cause(group.map(titleOf).join(' · '), describeBriefly(design, group[0], language))}`,
+  )
   const paragraphs = [
     summary ? [summary[language]] : [],
     details(texts.failsWithoutFaults, withoutFaults),
     [texts.objectives(result.seed), ...formatTable(objectives.map(({ id, title }) => [id, title[language]]))],
     [texts.withoutFaults(formatCell(design, withoutFaults, language))],
     formatFaultTable(design, result, language),
-    ...required.map((tried) => details(titleOf(tried), tried)),
+    ...groupByConsequence(design, required).map(([first, ...same]) => [
+      ...details(titleOf(first), first),
+      ...same.map(
+        (tried) => `    ${texts.cause(texts.sameConsequence, titleOf(tried))}. ${texts.replay(replayOf(tried))}`,
+      ),
+    ]),
     others.length > 0 ? [texts.others, ...briefs] : [],
     [headroom.text[language]],
     [texts.assumptions, ...assumptions.map((text) => `    ${text[language]}`)],
@@ -56,23 +69,21 @@ function formatFaultTable(design: Design, result: WeakPoints, language: Language
   ]
 }
 
-function formatDetails(heading: string, tried: Case, language: Language): string[] {
+function formatDetails(heading: string, tried: Case, paragraph: Paragraph, language: Language): string[] {
   const texts = weakPointsTexts[language]
-  const { limit, link } = tried
-  const violations = explainedViolations(tried)
-  const advice = inCatalogueOrder(tried)
-  if (!hasDetails(tried)) return []
+  const { ending, violations, advice, obstacles } = paragraph
   const lines = [
-    ...describeEnding(tried, language),
+    ...ending,
     ...violations.flatMap(({ objective, cause }) => [
       texts.cause(objective, cause.text[language]),
       ...formatTable(cause.steps.map(({ at, says }) => [formatStepTime(at, language), says[language]])),
     ]),
-    ...(limit === null ? [] : [texts.stopped]),
-    ...advice.map((remedy) => describeRemedy(remedy, (ids) => ids.join(', '), language)),
-    ...(advice.length === 0 && violations.length > 0 ? [texts.noRemedy(nameRemedies(tried.tried, language))] : []),
-    ...(tried.obstacle ? [tried.obstacle[language]] : []),
-    texts.replay(link),
+    ...(tried.limit === null ? [] : [texts.stopped]),
+    ...advice.flatMap(({ remedy: { pileUp }, text }) =>
+      pileUp?.link ? [text, `    ${texts.cause(texts.replayLonger, pileUp.link)}`] : text,
+    ),
+    ...obstacles,
+    texts.replay(replayOf(tried)),
   ]
   const mark = shownWarnings(tried).length > 0 ? '⚠' : '–'
   return [`${violations.length > 0 ? '✗' : mark} ${heading}`, ...lines.map((line) => `    ${line}`)]

@@ -4,6 +4,7 @@ import type { Design } from '../../designer/design.ts'
 import { targetsOf } from '../../designer/document/wiring.ts'
 import type { Outcomes } from '../../designer/measurements/outcomes.ts'
 import { componentsByNode } from '../../designer/nodeIds.ts'
+import { WINDOW_US } from '../../designer/objectives/successWindows.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { mentionAll } from '../../text/mentions.ts'
 import { counted, joinPhrases, joinSentences, toSentence } from '../../text/sentences.ts'
@@ -23,6 +24,23 @@ export function consumedQueues(design: Design): string[] {
 export function unwatchedQueues(design: Design): string[] {
   return consumedQueues(design).filter(
     (id) => !design.objectives.some((one) => one.kind === 'backlog' && id === (one.queue ?? id)),
+  )
+}
+
+/** True once the messages from before `faultEndUs` are settled, none keeps failing, and the backlog has stopped shrinking. */
+export function hasDrained(design: Design, { messages, nowUs }: Outcomes, faultEndUs: number): boolean {
+  if (nowUs < faultEndUs) return false
+  const components = componentsByNode(design)
+  const consumed = consumedQueues(design)
+  const live = [...messages.values()].filter(
+    ({ node, isDead }) => !isDead && consumed.includes(components.get(node)?.id as string),
+  )
+  const waitingAt = (t: number) =>
+    live.filter(({ acceptedUs, acknowledgedUs }) => acceptedUs <= t && (acknowledgedUs ?? Number.POSITIVE_INFINITY) > t)
+  const waiting = waitingAt(nowUs)
+  return (
+    waiting.every(({ acceptedUs, failures = 0 }) => acceptedUs >= faultEndUs && failures <= 1) &&
+    waiting.length >= waitingAt(nowUs - WINDOW_US).length
   )
 }
 

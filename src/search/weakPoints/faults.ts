@@ -20,6 +20,8 @@ export const FAULT_FROM_US = 2 * US_PER_S
 export const FAULT_TO_US = 10 * US_PER_S
 /** How long a fault is kept, to see whether a design would last. */
 export const LONG_FAULT_US = 120 * US_PER_S
+/** If that misses an objective, these lengths are tried in turn. */
+export const SHORTER_FAULTS_US: readonly number[] = [15, 30, 60].map((seconds) => seconds * US_PER_S)
 export const SLOWDOWN = 10
 
 export interface ComponentFault {

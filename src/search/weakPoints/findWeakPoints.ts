@@ -21,15 +21,17 @@ import {
 } from './faults.ts'
 import { findHeadroom } from './headroom.ts'
 import type { DesignJob, DesignJobResult } from './judgeDesign.ts'
-import { type RankedCase, repeats, summarize, summarizeWarnings } from './ranking.ts'
+import { isHidden, judgeLongCase } from './longCases.ts'
+import { summarize, summarizeWarnings } from './ranking.ts'
 import { type Advice, findRemedies } from './remedies/findRemedies.ts'
 import type { TestedRemedy } from './remedies/tryRemedy.ts'
-import { createTable, judgeCase, type Table } from './table.ts'
+import { createTable, type Table, type TestedPileUp } from './table.ts'
 import { nameSystemFault } from './tableTexts.ts'
 import {
   type Case,
   type FaultCase,
   faultCasesOf,
+  type PileUp,
   type SystemCase,
   type WeakPoints,
   worstVerdict,
@@ -37,7 +39,7 @@ import {
 
 export interface WeakPointOptions {
   simulate(job: DesignJob): Promise<DesignJobResult>
-  /** For a report, which leaves out a replica that is cut off if it only repeats a silent one. */
+  /** For a report, which leaves out a replica that is cut off if it only repeats a silent one, and only names the remedies for a fault that need not be survived. */
   readonly skipsHiddenRemedies?: boolean
   /** `planned` grows as failures are found, because their remedies must be simulated too. */
   onProgress?(runs: { readonly finished: number; readonly planned: number }): void
@@ -53,10 +55,10 @@ export async function findWeakPoints(base: Run, pattern: Pattern, options: WeakP
   const table = createTable(base, pattern, withProgress(options))
   const tryOne = (fault: ComponentFault) => tryComponent(table, pattern, fault, options)
   const [withoutFaults, faults, standbys, system, { run: spike, ...headroom }] = await Promise.all([
-    tryCase(table, pattern, null),
+    tryCase(table, pattern, null, options),
     Promise.all(faultsOf(table.design).map(tryOne)),
     Promise.all(standbyFaultsOf(table.design).map(tryOne)),
-    Promise.all(systemFaultsOf(table.design).map((fault) => trySystem(table, pattern, fault))),
+    Promise.all(systemFaultsOf(table.design).map((fault) => trySystem(table, pattern, fault, options))),
     findHeadroom(table),
   ])
   const worst = withoutFaults.violations.length === 0 ? summarize(table.design, [...faults, ...standbys], system) : null
@@ -83,26 +85,21 @@ async function tryComponent(
   table: Table,
   pattern: Pattern,
   fault: ComponentFault,
-  { skipsHiddenRemedies }: WeakPointOptions,
+  options: WeakPointOptions,
 ): Promise<FaultCase> {
   const { component, kind, isStandby = false } = fault
-  const isHidden = skipsHiddenRemedies && (await repeatsSilence(table, fault))
-  const tried = await tryCase(table, pattern, fault, isHidden ? NO_ADVICE : undefined)
+  const tried = await tryCase(table, pattern, fault, options)
   return { component, isStandby, fault: kind, ...describeFault(table, fault), ...tried }
 }
 
-async function repeatsSilence(table: Table, fault: ComponentFault): Promise<boolean> {
-  const { component, isStandby = false } = fault
-  async function caseOf(kind: ComponentFault['kind']): Promise<RankedCase> {
-    const result = await judgeCase(table, { ...fault, kind })
-    return { ...result, ...describeFault(table, { ...fault, kind }), component, isStandby, fault: kind }
-  }
-  return fault.kind === 'cut-off' && repeats(await caseOf(fault.kind), await caseOf('crash'))
-}
-
-async function trySystem(table: Table, pattern: Pattern, fault: SystemFault): Promise<SystemCase> {
+async function trySystem(
+  table: Table,
+  pattern: Pattern,
+  fault: SystemFault,
+  options: WeakPointOptions,
+): Promise<SystemCase> {
   const zone = fault.kind === 'zone' ? fault.zone : null
-  const tried = await tryCase(table, pattern, fault)
+  const tried = await tryCase(table, pattern, fault, options)
   return { fault: fault.kind, zone, title: nameSystemFault(fault), ...describeFault(table, fault), ...tried }
 }
 
@@ -113,13 +110,25 @@ function describeFault({ design }: Table, fault: Fault): Pick<FaultCase, 'interv
 
 const NO_ADVICE: Advice = { remedies: [], mitigations: [], tried: [], obstacle: null }
 
-async function tryCase(table: Table, pattern: Pattern, fault: Fault | null, advice?: Advice): Promise<Case> {
-  const result = await judgeCase(table, fault)
+async function tryCase(
+  table: Table,
+  pattern: Pattern,
+  fault: Fault | null,
+  { skipsHiddenRemedies: isReport = false }: WeakPointOptions,
+): Promise<Case> {
+  const result = await judgeLongCase(table, fault, isReport)
   const { verdicts, violations, successPercent, outage, outageMs, recovers, collapse, limit, until } = result
-  const { remedies, mitigations, tried, obstacle } = advice ?? (await findRemedies(table, fault))
+  const isBrief = isReport && fault !== null && !describeFault(table, fault).mustSurvive
+  const { remedies, mitigations, tried, obstacle } =
+    isReport && (await isHidden(table, fault)) ? NO_ADVICE : await findRemedies(table, fault, isBrief)
   const linkTo = async (run: Run) => (await writeLink(run, pattern)).hash
-  const withLink = async ({ run, losses: _, ...remedy }: TestedRemedy) => ({
+  const linkPileUp = async ({ trial: _, miss, ...pileUp }: TestedPileUp): Promise<PileUp> => ({
+    ...pileUp,
+    link: miss && (await linkTo(miss.run)),
+  })
+  const withLink = async ({ run, losses: _, pileUp, ...remedy }: TestedRemedy) => ({
     ...remedy,
+    pileUp: pileUp && (await linkPileUp(pileUp)),
     design: run.design,
     link: await linkTo(run),
   })
@@ -131,7 +140,7 @@ async function tryCase(table: Table, pattern: Pattern, fault: Fault | null, advi
     bystander: result.bystander,
     partialWrites: result.partialWrites,
     droppedMessages: result.droppedMessages,
-    pileUp: result.pileUp,
+    pileUp: result.pileUp && (await linkPileUp(result.pileUp)),
     heldWorkers: result.heldWorkers,
     sameWithoutFault: result.sameWithoutFault,
     tooFewRequests: result.tooFewRequests,

@@ -8,6 +8,7 @@ import { nodeIdsOf } from '../../designer/nodeIds.ts'
 import { designFields } from '../../designer/shownFields.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import { consumedQueues } from './droppedMessages.ts'
+import { LONG_FAULT_US } from './faults.ts'
 import { exceedsChance } from './figures.ts'
 import type { PileUp } from './weakPoints.ts'
 
@@ -27,6 +28,8 @@ type Changes = (readonly [t: number, by: number])[]
 
 /** In standard deviations. It is low, because a false suspicion only costs a longer run. */
 const GROWTH_MIN = 1
+/** That run has the last word, so it needs more. */
+const LONG_GROWTH_MIN = 3
 
 export class GrowthWatch {
   private readonly design: Design
@@ -77,7 +80,9 @@ function grows(meanIn: (part: Period) => number, { fromUs, untilUs }: Period): b
   const quarterUs = (untilUs - fromUs) / 4
   const early = meanIn({ fromUs: fromUs + quarterUs, untilUs: fromUs + 2 * quarterUs })
   const late = meanIn({ fromUs: untilUs - quarterUs, untilUs })
-  return late >= early + 1 && exceedsChance(late, early, GROWTH_MIN)
+  return (
+    late >= early + 1 && exceedsChance(late, early, untilUs - fromUs < LONG_FAULT_US ? GROWTH_MIN : LONG_GROWTH_MIN)
+  )
 }
 
 function meanCount(waits: readonly Wait[], period: Period): number {

@@ -6,12 +6,14 @@ import { findOverloads, type Overload } from '../../designer/document/overloads.
 import { successTargetsOf } from '../../designer/measurements/recentSuccess.ts'
 import { objectivesById } from '../../designer/objectives/claimsOf.ts'
 import { WINDOW_US } from '../../designer/objectives/successWindows.ts'
+import { joinSentences } from '../../text/sentences.ts'
+import { consumedQueues } from './droppedMessages.ts'
 import { FAULT_TO_US, spikeEndUs, spikeOf } from './faults.ts'
-import { type Figures, hasRecovered, RECOVERED_PERCENT, RECOVERY_WATCH_US } from './figures.ts'
+import { hasRecovered, RECOVERED_PERCENT, RECOVERY_WATCH_US } from './figures.ts'
 import { overloadedWorkers } from './growingBacklogs.ts'
-import type { DesignJobResult } from './judgeDesign.ts'
+import type { DesignJob, DesignJobResult } from './judgeDesign.ts'
 import { type DesignRun, judgeCase, type Table } from './table.ts'
-import { describeHeadroom } from './tableTexts.ts'
+import { describeHeadroom, describeSpike } from './tableTexts.ts'
 import { fullPools } from './violations.ts'
 import { type Headroom, idsWith } from './weakPoints.ts'
 
@@ -53,7 +55,7 @@ export async function findHeadroom(table: Table): Promise<TestedHeadroom> {
   const spikeFactor = Math.max(SPIKE_MIN, Math.ceil(SPIKE_RATIO * factor))
   const [beyond, spike] = await Promise.all([
     isSound && next !== undefined ? tryTraffic(table, next) : normal,
-    trySpike(table, design, spikeFactor),
+    trySpike(table, design, spikeFactor, followMessages(design)),
   ])
   const cause = beyond.violations.toSorted((a, b) => a.at - b.at)[0]?.cause
   const [overload] = next === undefined ? [] : overloadsAt(design, next)
@@ -65,10 +67,13 @@ export async function findHeadroom(table: Table): Promise<TestedHeadroom> {
     factor,
     isAtBound: next === undefined,
     bottleneck: full ?? failure?.at ?? cause?.time[0]?.at ?? null,
-    recovers: spike.recovers,
+    recovers: spike.recovers && !spike.droppedMessages,
     spikeFactor,
   }
-  const text = describeHeadroom(design, headroom, full !== undefined, failure)
+  const text = joinSentences([
+    describeHeadroom(design, headroom, full !== undefined, failure),
+    factor > 0 && describeSpike(design, spikeFactor, spike),
+  ])
   return { ...headroom, text: nameComponents(text, design), run: spike.run }
 }
 
@@ -103,14 +108,32 @@ async function tryTraffic(table: Table, factor: number): Promise<DesignJobResult
   })
 }
 
-interface Spike extends Pick<TestedHeadroom, 'recovers' | 'run'>, Figures {}
+interface Spike extends Pick<TestedHeadroom, 'recovers' | 'run'>, DesignJobResult {}
 
-export async function trySpike(table: Table, design: Design, factor: number): Promise<Spike> {
+type Aftermath = Pick<DesignJob, 'judges' | 'drains'>
+
+const MESSAGE_KINDS: readonly Objective['kind'][] = ['backlog', 'no-lost-message', 'no-duplicate-write']
+
+/** A spike is meant to fail some requests, but a queue is there to absorb it. So its messages are judged to the end. */
+function followMessages(design: Design): Aftermath {
+  if (consumedQueues(design).length === 0) return {}
+  const judges = [...objectivesById(design)].flatMap(([id, { kind }]) => (MESSAGE_KINDS.includes(kind) ? id : []))
+  return { judges, drains: true }
+}
+
+export async function trySpike(table: Table, design: Design, factor: number, aftermath?: Aftermath): Promise<Spike> {
   const toUs = spikeEndUs(table.design)
   const run = { ...table.runOf(design, null), interventions: [spikeOf(factor, toUs)], until: toUs + WINDOW_US }
-  const [normal, result] = await Promise.all([judgeCase(table, null), table.simulate({ run, judges: [] })])
+  const [normal, result] = await Promise.all([
+    judgeCase(table, null),
+    table.simulate({ run, judges: [], ...aftermath }),
+  ])
   const recovers = result.isComplete ? hasRecovered(result, normal) : null
-  return { ...result, recovers, run: { ...run, until: toUs + RECOVERY_WATCH_US } }
+  return {
+    ...result,
+    recovers,
+    run: { ...run, until: Math.max(toUs + RECOVERY_WATCH_US, aftermath?.drains ? result.until : 0) },
+  }
 }
 
 /** A short run hides a slight overload. A queue also grows without end at exactly full load, hence the extra 1%. */

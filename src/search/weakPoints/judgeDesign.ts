@@ -22,7 +22,7 @@ import type { Run } from '../../sim/run.ts'
 import { createSimulation, type Simulation } from '../../sim/simulation.ts'
 import { US_PER_MS, US_PER_S } from '../../sim/time.ts'
 import type { LimitName, TraceEvent } from '../../sim/trace.ts'
-import { findDroppedMessages, unwatchedQueues } from './droppedMessages.ts'
+import { findDroppedMessages, hasDrained, unwatchedQueues } from './droppedMessages.ts'
 import { FAULT_FROM_US, lastEndUs } from './faults.ts'
 import {
   countFailures,
@@ -59,9 +59,11 @@ export interface DesignJob {
   readonly stopAboveLate?: number
   /** Such a job does not wait to see whether the system recovers, so its `finalPercent` is 0. */
   readonly skipsRecovery?: boolean
+  /** Such a job judges its objectives until the queues have drained, and only then looks at the recovery. */
+  readonly drains?: boolean
   /** Such a job keeps its trace, so it also notices a fault that tests nothing, since no request reached its component. */
   readonly findsCauses?: boolean
-  /** A job that does not find all the causes still explains these violations, and so counts their damage, if it is complete. */
+  /** A job that does not find all the causes still explains these violations, and so counts their damage, if it is complete or stops at them. */
   readonly explains?: readonly string[]
 }
 
@@ -75,7 +77,6 @@ export interface DesignJobResult
   /** By their origin. Empty unless the run has no fault. */
   readonly failures: Readonly<Record<string, number>>
   readonly verdicts: Readonly<Record<string, ObjectiveVerdict>>
-  readonly firstMiss: { readonly objective: string; readonly atUs: number } | null
   /** The work that seems to be piling up when the fault ends, or the run if it has none or stops sooner. */
   readonly growth: Growth | null
   /** The count of `partialWrites`, even if it is too small for a warning. */
@@ -92,6 +93,8 @@ export interface DesignJobResult
 const STEP_US = US_PER_S / 4
 /** How long after the fault a run waits for the outcome of its requests and messages. */
 const AFTERMATH_US = 60 * US_PER_S
+/** How long after the fault the queues are given to drain. */
+const DRAIN_US = 2 * AFTERMATH_US
 
 export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
   const {
@@ -160,7 +163,9 @@ export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
       if (verdict === 'violated' && safety.includes(id)) verdicts[id] = verdict
   }
 
-  while (canGoOn() && objectives.some(isOpen)) {
+  const isDraining = () =>
+    job.drains && simulation.now < period.untilUs + DRAIN_US && !hasDrained(design, outcomes, period.untilUs)
+  while (canGoOn() && (objectives.some(isOpen) || isDraining())) {
     advance()
     // A pending claim is waiting for a later request or message, which says nothing about the earlier ones.
     for (const claim of simulation.verdicts())
@@ -174,7 +179,7 @@ export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
   const decidedUs = simulation.now
 
   // The run goes on for its figures, window by window, until the system has recovered.
-  const watchedUs = run.until + (hasFault ? RECOVERY_WATCH_US - WINDOW_US : 0)
+  const watchedUs = (job.drains ? decidedUs : run.until) + (hasFault ? RECOVERY_WATCH_US - WINDOW_US : 0)
   let windowEndUs = run.until + Math.max(0, Math.floor((decidedUs - run.until) / WINDOW_US)) * WINDOW_US
   let finalPercent = 0
   while (canGoOn() && !job.skipsRecovery) {
@@ -199,7 +204,9 @@ export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
   const droppedMessages = findDroppedMessages(design, outcomes, hasFault && hasWaited ? period.untilUs : 0, mayGrow)
 
   const violated = Object.keys(verdicts).filter(isViolated)
-  const explained = findsCauses ? violated : explains.filter((id) => isViolated(id) && canGoOn())
+  const explained = violated.filter(
+    (id) => findsCauses || (explains.includes(id) && (canGoOn() || stopAtAny.includes(id))),
+  )
   const trace = (findsCauses || explained.length > 0) && traceOf(pattern, run, simulation)
   if (trace && findsCauses && missesTraffic(design, run, trace))
     for (const [id] of objectives) if (!isViolated(id)) verdicts[id] = 'untested'
@@ -213,13 +220,8 @@ export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
     outcomes,
     period.untilUs,
   )
-  const [firstMiss = null] = simulation
-    .verdicts()
-    .flatMap(({ id, at }) => (isViolated(id) && at !== undefined ? { objective: id, atUs: at } : []))
-    .sort((a, b) => a.atUs - b.atUs)
   return {
     verdicts,
-    firstMiss,
     growth: growthWatch.findGrowth(outcomes, { ...period, untilUs: Math.min(simulation.now, period.untilUs) }),
     heldWorkers: simulation.now >= period.untilUs + WINDOW_US ? callWatch.findHeldWorkers(period.untilUs) : null,
     violations: mayGrow ? violations.map(asLowerBound) : violations,

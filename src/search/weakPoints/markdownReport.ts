@@ -6,18 +6,16 @@ import { writeMermaid } from '../../designer/exchange/mermaid/writeMermaid.ts'
 import { FAULT_NAMES } from '../../designer/faultNames.ts'
 import { escapeMarkdown } from '../../text/escapeMarkdown.ts'
 import type { Language } from '../../text/localizedText.ts'
-import { inCatalogueOrder, nameRemedies } from './remedies/catalogue.ts'
+import { createParagraphWriter, groupByBrief, groupByConsequence } from './paragraphs.ts'
 import {
   describeBriefly,
-  describeEnding,
-  describeRemedy,
-  explainedViolations,
   failuresOf,
   faultTableOf,
   formatCell,
   formatConclusion,
   formatStepTime,
   hasDetails,
+  replayOf,
 } from './reportParts.ts'
 import { weakPointsTexts } from './reportTexts.ts'
 import { nameStandby } from './tableTexts.ts'
@@ -32,28 +30,32 @@ export function writeMarkdownReport(design: Design, result: WeakPoints, language
   const titlesOf = (ids: readonly string[]) =>
     ids.map((id) => texts.quote(objectives.find((one) => one.id === id)?.title[language] ?? id)).join(', ')
 
+  const writeParagraph = createParagraphWriter(design, language, titlesOf)
+  const linkTo = (tried: FaultCase | SystemCase) => link(titleOf(tried), replayOf(tried))
+
   function details(heading: string, tried: Case, interventions: readonly string[] = []): string[] {
     if (!hasDetails(tried)) return []
-    const { limit, obstacle } = tried
-    const violations = explainedViolations(tried)
-    const advice = inCatalogueOrder(tried)
-    const hasNoRemedy = advice.length === 0 && violations.length > 0
+    const { ending, violations, advice, obstacles } = writeParagraph(tried)
+    const replay = tried.pileUp?.link
+      ? [link(interventions.length > 0 ? texts.replayLonger : texts.replayRun, tried.pileUp.link)]
+      : [link(texts.replayRun, tried.link), ...interventions.map((line) => `\`${line}\``)]
     return [
       `### ${escapeMarkdown(heading)}`,
-      [link(texts.replayRun, tried.link), ...interventions.map((line) => `\`${line}\``)].join(' · '),
-      ...paragraphs(describeEnding(tried, language)),
+      replay.join(' · '),
+      ...paragraphs(ending),
       ...violations.flatMap(({ objective, cause }) => [
         `**${escapeMarkdown(texts.missedObjective(titlesOf([objective])))}** ${escapeMarkdown(cause.text[language])}`,
         list(cause.steps.map(({ at, says }) => texts.cause(formatStepTime(at, language), says[language]))),
       ]),
-      ...paragraphs([limit !== null && texts.stopped]),
+      ...paragraphs([tried.limit !== null && texts.stopped]),
       advice.length > 0 ? `**${texts.remedies}**` : '',
       advice
-        .map(
-          (one) => `- ${escapeMarkdown(describeRemedy(one, titlesOf, language))} ${link(texts.replayRemedy, one.link)}`,
-        )
+        .map(({ remedy, text }) => {
+          const longer = remedy.pileUp?.link ? ` · ${link(texts.replayLonger, remedy.pileUp.link)}` : ''
+          return `- ${escapeMarkdown(text)} ${link(texts.replayRemedy, remedy.link)}${longer}`
+        })
         .join('\n'),
-      ...paragraphs([hasNoRemedy && texts.noRemedy(nameRemedies(tried.tried, language)), obstacle?.[language]]),
+      ...paragraphs(obstacles),
     ]
   }
 
@@ -74,11 +76,14 @@ export function writeMarkdownReport(design: Design, result: WeakPoints, language
   const { required, others } = failuresOf(result)
   const failures = [
     ...details(texts.failsWithoutFaults, withoutFaults),
-    ...required.flatMap((tried) => details(titleOf(tried), tried, tried.interventions)),
+    ...groupByConsequence(design, required).flatMap(([first, ...same]) => [
+      ...details(titleOf(first), first, first.interventions),
+      same.length > 0 ? texts.cause(texts.sameConsequence, same.map(linkTo).join(', ')) : '',
+    ]),
   ]
-  const briefs = others.map(
-    (tried) =>
-      `- ${texts.cause(link(titleOf(tried), tried.link), escapeMarkdown(describeBriefly(design, tried, language)))}`,
+  const briefs = groupByBrief(design, others).map(
+    (group) =>
+      `- ${texts.cause(group.map(linkTo).join(', '), escapeMarkdown(describeBriefly(design, group[0], language)))}`,
   )
   const blocks = [
     `# ${escapeMarkdown(texts.title(design.name))}`,
@@ -87,7 +92,7 @@ export function writeMarkdownReport(design: Design, result: WeakPoints, language
     ...section(texts.objectives(result.seed), [list(objectives.map(({ title }) => title[language]))]),
     ...section(texts.warnings, [list(screenWarnings(design).map(({ text }) => text[language]))]),
     ...section(texts.faults, [
-      link(texts.withoutFaults(formatCell(design, withoutFaults, language)), withoutFaults.link),
+      link(texts.withoutFaults(formatCell(design, withoutFaults, language)), replayOf(withoutFaults)),
       escapeMarkdown(`${caption} ${texts.cellsAreLinks}`),
       tableRows.map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
       system.map((row) => `- ${texts.cause(escapeMarkdown(row.title), link(row.text, row.link))}`).join('\n'),

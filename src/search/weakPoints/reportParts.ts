@@ -9,15 +9,7 @@ import { formatClockSeconds } from '../../text/durations.ts'
 import type { Language } from '../../text/localizedText.ts'
 import { joinSentences, toSentence } from '../../text/sentences.ts'
 import { emptyZonesOf, FAULT_FROM_US, SLOWDOWN } from './faults.ts'
-import {
-  type Finding,
-  findingsOf,
-  type Outcome,
-  shownOutages,
-  shownViolations,
-  shownWarnings,
-  withWarnings,
-} from './findings.ts'
+import { type Finding, findingsOf, type Outcome, shownViolations, shownWarnings, withWarnings } from './findings.ts'
 import { byImportance, isSameRow, layOut, type Row, rank } from './ranking.ts'
 import { inCatalogueOrder, nameRemedies } from './remedies/catalogue.ts'
 import { weakPointsTexts } from './reportTexts.ts'
@@ -29,7 +21,6 @@ import {
   type FaultCase,
   faultCasesOf,
   idsWith,
-  type ObjectiveViolation,
   type Remedy,
   type SystemCase,
   untestedIds,
@@ -63,7 +54,7 @@ export function faultTableOf(
   const isUnexplained = (tried: Case) => untestedIds(tried).length > tried.tooFewRequests.length
   function cellOf(tried: FaultCase | SystemCase): Record<'text' | 'link', string> {
     const cell = formatCell(design, tried, language)
-    return { text: tried.mustSurvive ? cell : `(${cell})`, link: tried.link }
+    return { text: tried.mustSurvive ? cell : `(${cell})`, link: replayOf(tried) }
   }
   const cellAt = (row: Row, kind: FaultCase['fault']) => {
     const found = shown.find((one) => isSameRow(one, row) && one.fault === kind)
@@ -124,19 +115,8 @@ export function failuresOf({
   }
 }
 
-/** Says which routes suffered, what work was left unfinished, and whether the system stays down. */
-export function describeEnding(tried: Case, language: Language): string[] {
-  const lines = [...shownOutages(tried).map(({ text }) => text), tried.collapse].flatMap(
-    (text) => text?.[language] ?? [],
-  )
-  const warnings = shownWarnings(tried).map(({ text }) => `⚠ ${text[language]}`)
-  return withWarnings(tried, lines, warnings)
-}
-
-/** All that the fault caused, with those of the cell first. */
-export const explainedViolations = (tried: Case): ObjectiveViolation[] => [
-  ...new Set([...shownViolations(tried), ...causedViolations(tried)]),
-]
+/** The run that a case's cell describes. */
+export const replayOf = ({ pileUp, link }: Case): string => pileUp?.link ?? link
 
 type Offers = Record<'remedies' | 'mitigations', readonly Pick<Remedy, 'id' | 'helps'>[]>
 
@@ -180,18 +160,6 @@ export function hasDetails(tried: Case): boolean {
 
 export function formatStepTime(atMs: number, language: Language): string {
   return formatClockSeconds(Math.round(atMs * US_PER_MS))[language]
-}
-
-export function describeRemedy(
-  { text, effect, fixes, helps }: Remedy,
-  nameObjectives: (ids: readonly string[]) => string,
-  language: Language,
-): string {
-  const texts = weakPointsTexts[language]
-  const change = `${text[language]} ${effect[language]}`.trim()
-  return fixes.length > 0
-    ? texts.remedy(nameObjectives(fixes), change)
-    : texts.mitigation(nameObjectives(helps), change)
 }
 
 /** A design that leaves work unfinished, or that would not last, gets no tick. */

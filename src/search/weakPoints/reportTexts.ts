@@ -16,7 +16,8 @@ const en = {
   warningLegends: {
     partialWrites: '⚠ with a number alone counts the requests that failed after a third party had applied their write.',
     droppedMessages: '⚠ with “dead” or “stuck” counts the messages that a queue accepted and no worker processed.',
-    pileUp: '⚠ with “lasts” or “growing” means that work piles up. A fault of that length would miss an objective.',
+    pileUp:
+      '⚠ with “lasts” or “growing” means that work piles up. A fault of that length was run, and missed an objective.',
     heldWorkers: '⚠ with “held” counts the workers or connections that are still waiting after the repair.',
   },
   sameWithoutFault: 'same as without faults',
@@ -36,6 +37,9 @@ const en = {
   remedy: (ids: string, remedy: string) => `Remedy for ${ids}: ${remedy}`,
   noRemedy: (tried: string) => (tried ? `No remedy helped. Tried: ${tried}.` : 'No standard remedy applies.'),
   replay: (link: string) => `Replay: ${link}`,
+  sameConsequence: 'Same consequence',
+  asAbove: (remedy: string) => `${remedy}, as above.`,
+  replayLonger: 'Replay the longer fault',
   runAgain: 'A remedy for one fault can make another worse. Run this command again after applying one.',
   fixBaselineFirst: 'The design misses an objective in normal operation. Fix that first.',
   missed: (count: number, total: number) =>
@@ -73,7 +77,7 @@ const fr: typeof en = {
     droppedMessages:
       '⚠ suivi de « rebuts » ou « bloqués » compte les messages acceptés par une file et jamais traités.',
     pileUp:
-      '⚠ suivi de « tient » ou « en hausse » signale du travail qui s’accumule. Une panne de cette durée ferait manquer un objectif.',
+      '⚠ suivi de « tient » ou « en hausse » signale du travail qui s’accumule. Une panne de cette durée a été simulée, et a fait manquer un objectif.',
     heldWorkers:
       '⚠ suivi de « retenus » compte les workers ou les connexions qui attendent encore après la réparation.',
   },
@@ -95,6 +99,9 @@ const fr: typeof en = {
   noRemedy: (tried) =>
     tried ? `Aucun remède n’a été utile. Remèdes essayés : ${tried}.` : 'Aucun remède classique ne s’applique.',
   replay: (link) => `Pour rejouer : ${link}`,
+  sameConsequence: 'Même conséquence',
+  asAbove: (remedy) => `${remedy}, comme plus haut.`,
+  replayLonger: 'Rejouer la panne plus longue',
   runAgain: 'Le remède à une panne peut en aggraver une autre. Relancez cette commande après en avoir appliqué un.',
   fixBaselineFirst: 'L’architecture manque un objectif en fonctionnement normal. Commencez par corriger cela.',
   missed: (count, total) =>

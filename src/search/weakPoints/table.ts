@@ -12,11 +12,10 @@ import { type DesignDocument, ENGINE, type Run } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { toSentence } from '../../text/sentences.ts'
 import { findBystander } from './bystander.ts'
-import { type Fault, interventionsOf, LONG_FAULT_US, lastEndUs } from './faults.ts'
+import { type Fault, interventionsOf, lastEndUs } from './faults.ts'
 import { exceedsChance, hasRecovered } from './figures.ts'
 import { growingBacklogs } from './growingBacklogs.ts'
 import type { DesignJob, DesignJobResult } from './judgeDesign.ts'
-import { findPileUp } from './pileUps.ts'
 import { describeCollapse, describeOutage } from './tableTexts.ts'
 import { isWorse, withFault } from './violations.ts'
 import { unfinishedWorkOf } from './warnings.ts'
@@ -72,9 +71,34 @@ function normalRunMs(design: Design, { untilMs }: Pattern): number {
   return Math.max(untilMs, Math.min(NORMAL_RUN_MAX_MS, Math.max(0, ...neededMs)))
 }
 
+/** A design and its fault, with the objectives that held in their short run. */
+export interface Trial {
+  readonly design: Design
+  readonly fault: Fault | null
+  readonly judges: readonly string[]
+}
+
+/** The first objective that a run misses. */
+export interface Miss {
+  readonly run: DesignRun
+  readonly violation: ObjectiveViolation
+  /** The length of the fault. Without one, the time of the miss, to the second. */
+  readonly afterUs: number
+}
+
+export interface TestedPileUp extends Omit<PileUp, 'link'> {
+  readonly trial: Trial
+  readonly miss: Miss | null
+}
+
 export interface CaseResult
   extends DesignJobResult,
-    Pick<Case, 'outage' | 'bystander' | 'recovers' | 'collapse' | 'pileUp' | 'sameWithoutFault'> {}
+    Pick<Case, 'outage' | 'bystander' | 'recovers' | 'collapse' | 'sameWithoutFault'> {
+  /** True if the run is complete, and its fault causes no violation and no collapse. */
+  readonly passes: boolean
+  /** It takes longer runs, so only `judgeLongCase` sets it. */
+  readonly pileUp: TestedPileUp | null
+}
 
 /** An objective that normal operation misses, or would miss in time, only holds in a run that is too short to test it. */
 export async function judgeCase(table: Table, fault: Fault | null): Promise<CaseResult> {
@@ -98,28 +122,19 @@ export async function judgeCase(table: Table, fault: Fault | null): Promise<Case
   const withText = (outage: Outage | null) =>
     outage && { ...outage, text: nameComponents(toSentence(describeOutage(design, outage)), design) }
   const passes = result.isComplete && caused.length === 0 && !collapses
-  // Dropped messages have a warning of their own.
-  const growth = passes && !result.droppedMessages ? result.growth : null
-  const pileUp = growth && (await findPileUp(table, design, fault, idsWith('held', { verdicts }), growth))
-  const isUsual = fault && pileUp && isSamePileUp(pileUp, (await judgeCase(table, null)).pileUp)
   return {
     ...result,
     verdicts,
     violations,
-    pileUp,
+    passes,
+    pileUp: null,
     heldWorkers: passes ? result.heldWorkers : null,
-    sameWithoutFault: isUsual ? [...sameWithoutFault, 'pileUp'] : sameWithoutFault,
+    sameWithoutFault,
     outage: isMeasured ? withText(result.losses.outage) : null,
     bystander: isMeasured ? withText(findBystander(design, fault, caused, [normal.losses, result.losses])) : null,
     recovers,
     collapse: collapses ? describeCollapse(design) : null,
   }
-}
-
-/** A fault only adds to a pile-up that the normal run has too if it halves the time that is left. */
-function isSamePileUp(pileUp: PileUp, normal: PileUp | null): boolean {
-  const timeLeftMs = ({ missedAfterMs }: PileUp) => missedAfterMs ?? LONG_FAULT_US / US_PER_MS
-  return normal?.component === pileUp.component && timeLeftMs(pileUp) > timeLeftMs(normal) / 2
 }
 
 /** The violations and the warnings of a run with a fault that the `normal` run has too, and about as badly. */

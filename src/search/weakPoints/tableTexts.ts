@@ -5,6 +5,8 @@ import type { Design, Zone } from '../../designer/design.ts'
 import { clientsOf, stepsOf } from '../../designer/document/wiring.ts'
 import { FAULT_NAMES } from '../../designer/faultNames.ts'
 import type { FailureCount, Severity } from '../../designer/measurements/measurements.ts'
+import { objectivesById } from '../../designer/objectives/claimsOf.ts'
+import { describeObjective } from '../../designer/objectives/wording.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { formatDuration } from '../../text/durations.ts'
 import { capitalize } from '../../text/grammar.ts'
@@ -13,6 +15,7 @@ import { mentionAll } from '../../text/mentions.ts'
 import { formatNumber } from '../../text/numbers.ts'
 import { pluralize } from '../../text/pluralize.ts'
 import { counted, inBoth, joinPhrases, joinSentences, toSentence } from '../../text/sentences.ts'
+import { describeDroppedMessages } from './droppedMessages.ts'
 import {
   FAULT_FROM_US,
   FAULT_TO_US,
@@ -27,7 +30,7 @@ import {
 import { RECOVERY_WATCH_US } from './figures.ts'
 import { type Finding, findingsOf, type Outcome, shownWarnings } from './findings.ts'
 import { isMinor, isRate } from './severity.ts'
-import type { Headroom, Outage } from './weakPoints.ts'
+import type { Case, Headroom, Outage } from './weakPoints.ts'
 
 export const formatPercent = (value: number): LocalizedText => ({
   en: `${value}%`,
@@ -344,13 +347,13 @@ export function describeHeadroom(
   isFull: boolean,
   failure?: Omit<FailureCount, 'count'>,
 ): LocalizedText {
-  const { factor, isAtBound, bottleneck, recovers, spikeFactor } = headroom
+  const { factor, isAtBound, bottleneck } = headroom
   if (factor === 0)
     return {
       en: 'The headroom is only measured once the design passes without faults.',
       fr: 'La marge n’est mesurée qu’une fois le test sans panne réussi.',
     }
-  const [held, spike] = [formatFactor(factor), formatFactor(spikeFactor)]
+  const held = formatFactor(factor)
   const length = formatDuration(FAULT_TO_US - FAULT_FROM_US)
   const error = failure && describeFailure(failure)
   let limit: LocalizedText | null = null
@@ -377,10 +380,37 @@ export function describeHeadroom(
       fr: `L’architecture supporte ${isAtBound ? 'au moins ' : ''}${held.fr} son trafic pendant ${length.fr}, ${condition.fr}.`,
     },
     limit,
-    recovers !== null && {
-      en: `After a spike of ${spike.en}, the system ${recovers ? 'recovers' : 'stays down'}.`,
-      fr: `Après un pic à ${spike.fr}, le système ${recovers ? 'se rétablit' : 'ne se rétablit pas'}.`,
-    },
-    recovers === false && describeAssumptions(design),
   ])
+}
+
+/** It only says “recovers” if no message was dropped, and names the objectives that the messages missed. */
+export function describeSpike(
+  design: Design,
+  factor: number,
+  spike: Pick<Case, 'recovers' | 'droppedMessages' | 'verdicts'>,
+): LocalizedText | null {
+  const { recovers, droppedMessages } = spike
+  if (recovers === null) return null
+  const after = ({ en, fr }: LocalizedText): LocalizedText => ({
+    en: `After a spike of ${formatFactor(factor).en}, ${en}.`,
+    fr: `Après un pic à ${formatFactor(factor).fr}, ${fr}.`,
+  })
+  if (!recovers)
+    return joinSentences([
+      after({ en: 'the system stays down', fr: 'le système ne se rétablit pas' }),
+      describeAssumptions(design),
+    ])
+  if (droppedMessages) return after(describeDroppedMessages(droppedMessages))
+  const titles = [...objectivesById(design)]
+    .filter(([id]) => spike.verdicts[id] === 'violated')
+    .map(([, objective]) => describeObjective(objective).title)
+  const missed = joinPhrases(titles.map(({ en, fr }) => ({ en: `“${en}”`, fr: `« ${fr} »` })))
+  return after(
+    titles.length > 0
+      ? {
+          en: `the system misses ${missed.en} before it recovers`,
+          fr: `le système manque ${missed.fr} avant de se rétablir`,
+        }
+      : { en: 'the system recovers', fr: 'le système se rétablit' },
+  )
 }

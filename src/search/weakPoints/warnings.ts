@@ -7,9 +7,11 @@ import { counted, inBoth, joinSentences } from '../../text/sentences.ts'
 import { countDropped, describeDroppedMessages } from './droppedMessages.ts'
 import { LONG_FAULT_US } from './faults.ts'
 import { describePartialWrites } from './partialWrites.ts'
-import type { Case } from './weakPoints.ts'
+import type { Case, PileUp } from './weakPoints.ts'
 
-export type Warned = Pick<Case, 'partialWrites' | 'droppedMessages' | 'pileUp' | 'heldWorkers' | 'sameWithoutFault'>
+export interface Warned extends Pick<Case, 'partialWrites' | 'droppedMessages' | 'heldWorkers' | 'sameWithoutFault'> {
+  readonly pileUp: Omit<PileUp, 'link'> | null
+}
 
 export interface Warning {
   readonly kind: 'partialWrites' | 'droppedMessages' | 'pileUp' | 'heldWorkers'

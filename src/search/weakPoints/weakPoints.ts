@@ -45,7 +45,7 @@ export interface Headroom {
   readonly isAtBound: boolean
   /** The component that gives way first beyond that. */
   readonly bottleneck: string | null
-  /** Whether it recovers after a spike of `spikeFactor`. Null if a simulation limit stopped that run. */
+  /** Whether it comes back after a spike of `spikeFactor`, with its queues drained and no message dropped. Null if a simulation limit stopped that run. */
   readonly recovers: boolean | null
   readonly spikeFactor: number
   readonly text: LocalizedText
@@ -131,15 +131,18 @@ export interface PartialWrites {
   readonly text: LocalizedText
 }
 
-/** Work that is still piling up when the fault ends, and what comes of it if the fault is kept for two minutes. */
+/** Work that piles up if the fault is kept for two minutes, and what comes of it. */
 export interface PileUp {
   /** The one in which messages or calls wait. Null if only the clients' open requests show the growth. */
   readonly component: string | null
-  /** The first objective to be missed, and a length of the fault that is enough for that, to the second. Null if none is. */
+  /** The first objective to be missed, and the shortest fault that missed it, of those run. Null if none is missed. */
   readonly objective: string | null
   readonly missedAfterMs: number | null
   readonly clause: LocalizedText
+  /** Also gives the cause of the miss. */
   readonly text: LocalizedText
+  /** The run that misses the objective. */
+  readonly link: string | null
 }
 
 /** What is still waiting for lost calls when the run ends, after the repair. */
@@ -212,6 +215,8 @@ export interface Remedy {
   readonly fixes: readonly string[]
   /** Those, and the violated objectives that it only brings closer. */
   readonly helps: readonly string[]
+  /** Set if it only buys time. */
+  readonly pileUp: PileUp | null
   /** The design with the remedy, and the link to its run under the same fault. */
   readonly design: DesignDocument
   readonly link: string

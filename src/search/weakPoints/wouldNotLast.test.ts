@@ -1,12 +1,12 @@
 // A tick needs a steady state and its resources back, and so does a remedy.
 import { describe, expect, test } from 'vitest'
+import { expectStatedDuration } from '../../../tests/tools/statedDuration.ts'
 import { crash, tableOf, tryCase } from '../../../tests/tools/weakPoints.ts'
-import { weakPoints } from '../../api/index.ts'
-import { US_PER_MS } from '../../sim/time.ts'
-import { FAULT_FROM_US } from './faults.ts'
+import { simulate, weakPoints } from '../../api/index.ts'
+import { requireDesign } from '../../designer/document/readDesign.ts'
+import { judgeLongCase } from './longCases.ts'
 import { byHarm } from './ranking.ts'
 import { faultTableOf, formatCell, formatConclusion } from './reportParts.ts'
-import { judgeCase } from './table.ts'
 
 const mailer = (worker: object, queue: object = {}, objective: object = { kind: 'backlog', withinMs: 12_000 }) => ({
   faultlineDesign: 1,
@@ -37,9 +37,9 @@ const shop = (stock: object, call: object, api: object = {}) => ({
   objectives: [{ kind: 'success', maxOutageMs: 3000 }],
 })
 
-async function cellOf(design: object, fault: Parameters<typeof judgeCase>[1]) {
+async function cellOf(design: object, fault: Parameters<typeof judgeLongCase>[1]) {
   const table = await tableOf(design)
-  const result = await judgeCase(table, fault)
+  const result = await judgeLongCase(table, fault)
   return { ...result, table, cell: formatCell(table.design, result, 'en') }
 }
 
@@ -51,12 +51,7 @@ describe('work that piles up', () => {
     expect(verdicts).toEqual({ backlog: 'held' })
     expect(pileUp).toMatchObject({ component: 'mail', objective: 'backlog' })
     expect(cell).toMatch(/^⚠ lasts <\d+\ss$/)
-    const verdictAfter = async (ms: number) => {
-      const run = table.runOf(table.design, crash('sender'), FAULT_FROM_US + ms * US_PER_MS)
-      return (await table.simulate({ run })).verdicts.backlog
-    }
-    const ms = pileUp?.missedAfterMs ?? 0
-    expect([await verdictAfter(ms / 2), await verdictAfter(ms)]).toEqual(['held', 'violated'])
+    await expectStatedDuration(table, pileUp)
   })
 
   test('is not seen where the survivor keeps up', async () => {
@@ -96,7 +91,17 @@ describe('work that piles up', () => {
   test('changes the last line, but neither the verdict nor the unfinished work', { tags: 'long' }, async () => {
     const result = await weakPoints(mailer({}, SHORT_LEASE))
     expect(result).toMatchObject({ verdict: 'held', unfinishedWork: null })
-    expect(result.wouldNotLast?.en).toMatch(/^When sender-1 goes silent, .* if the fault lasted about \d+ s\.$/)
+    expect(result.wouldNotLast?.en).toMatch(
+      /^When sender-1 goes silent, a fault of \d+\ss is enough .* wait too long\.$/,
+    )
+    const cell = result.faults.find(({ component, fault }) => component === 'sender' && fault === 'crash')
+    const links = faultTableOf(requireDesign(mailer({}, SHORT_LEASE)), result, 'en', (id) => id).rows.flatMap(
+      ({ cells }) => cells.map((one) => one?.link),
+    )
+    expect(links).toContain(cell?.pileUp?.link)
+    expect((await simulate(String(cell?.pileUp?.link))).report.claims).toMatchObject([
+      { id: 'backlog', verdict: 'violated' },
+    ])
     expect(formatConclusion(result, 'en')).toMatch(/^⚠ .* But it would not last\. When sender-1/)
   })
 })
@@ -140,9 +145,9 @@ describe('a remedy', { tags: 'long' }, () => {
       connections: [...base.connections, { from: 'sender', to: 'smtp', timeoutMs: 300 }],
     }
     const { remedies } = await tryCase(design, crash('smtp'))
-    expect(remedies.find(({ id }) => id === 'redelivery')?.effect.en).toMatch(
-      /It only buys time: .* would be missed if the fault lasted about 1\d s\./,
-    )
+    const remedy = remedies.find(({ id }) => id === 'redelivery')
+    expect(remedy?.effect.en).toMatch(/It only buys time: a fault of 15\ss is enough to miss /)
+    await expectStatedDuration(await tableOf(design), remedy?.pileUp)
   })
 
   test('is withheld if it only slows the decline', async () => {

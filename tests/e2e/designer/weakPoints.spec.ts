@@ -336,3 +336,26 @@ test('a design that leaks workers gets a warning instead of a tick', async ({ pa
     /\d+ of the 16 workers of Store still wait for Stock after the repair/,
   )
 })
+
+test('a cell that would not last plays the longer fault that it states', async ({ page }) => {
+  const panel = panelOf(page)
+  const mailer = {
+    faultlineDesign: 1,
+    components: [
+      { id: 'users', kind: 'client', rate: 6, routes: { write: 1 } },
+      { id: 'mail', kind: 'queue', leaseMs: 2000 },
+      { id: 'sender', name: 'Sender', kind: 'worker', timeMs: 20 },
+    ],
+    connections: [
+      { from: 'users', to: 'mail', timeoutMs: 500 },
+      { from: 'mail', to: 'sender' },
+    ],
+    objectives: [{ kind: 'backlog', withinMs: 20_000 }],
+  }
+  await dropFile(page, 'mailer.json', JSON.stringify(mailer))
+  await showTab(page, 'Weak points')
+  await panel.getByRole('button', { name: /^Sender is killed, would not last/ }).click()
+  await expect(panel.getByRole('region', { name: 'Sender is killed' })).toContainText(/A fault of 30\ss is enough/)
+  await labOf(page).seek('end')
+  await expect(page.getByRole('main').locator('button[data-verdict]')).toHaveAccessibleName('1 objective missed')
+})

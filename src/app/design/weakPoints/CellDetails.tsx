@@ -10,7 +10,7 @@ import { Steps } from '../../lab/why/Steps.tsx'
 import why from '../../lab/why/Why.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
-import type { Cell } from './cells.ts'
+import { type Cell, replayOf } from './cells.ts'
 import { weakPointsTexts } from './texts.ts'
 import css from './WeakPoints.module.css'
 
@@ -26,7 +26,7 @@ interface Props {
 export function CellDetails({ pattern, seed, cell, result, isPlayed }: Props) {
   const t = useTexts(weakPointsTexts)
   const text = useText()
-  const [worst] = shownViolations(result)
+  const worst = shownViolations(result)[0] ?? result.pileUp?.miss?.violation
   const steps = useMemo(
     () => worst?.cause.steps.map((step) => ({ ...step, at: Math.round(step.at * US_PER_MS) })) ?? [],
     [worst],
@@ -59,7 +59,7 @@ export function CellDetails({ pattern, seed, cell, result, isPlayed }: Props) {
             <span>{text(cause.text)}</span>
           </p>
         ))}
-        {cell.fault && <p>{t.method(seed, lastEndUs(cell.interventions))}</p>}
+        {cell.fault && <p>{t.method(seed, lastEndUs((replayOf(cell) ?? cell).interventions))}</p>}
       </details>
     </div>
   )

@@ -68,10 +68,9 @@ function RemedyRow({ pattern, cell, remedy, onApply }: Props & { readonly remedy
   const missedCount = cell.result && causedViolations(cell.result).length
   // With a single objective, the list already starts by saying whether anything is enough.
   const needsNote = Boolean(cell.advice?.remedies.length) || missedCount !== 1
-  const toggleComparison = () =>
-    isShown
-      ? useSession.getState().compare(null)
-      : compareRemedy(remedy, t.withRemedy(nameRemedies([remedy.id], language)))
+  const name = t.withRemedy(nameRemedies([remedy.id], language))
+  const toggleComparison = () => (isShown ? useSession.getState().compare(null) : compareRemedy(remedy, name))
+  const longer = remedy.pileUp?.miss?.run
   return (
     <li>
       <div id={textId}>
@@ -106,6 +105,16 @@ function RemedyRow({ pattern, cell, remedy, onApply }: Props & { readonly remedy
       >
         {t.apply}
       </button>
+      {longer && (
+        <button
+          type="button"
+          className={controls.button}
+          aria-describedby={textId}
+          onClick={() => compareRemedy({ ...remedy, run: longer }, name)}
+        >
+          {t.watchLonger}
+        </button>
+      )}
     </li>
   )
 }

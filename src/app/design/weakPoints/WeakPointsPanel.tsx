@@ -24,11 +24,13 @@ import {
   cellOfRun,
   changeOf,
   conclude,
+  countLongRuns,
   fewerLossesOf,
   hasAllVerdicts,
   hasOtherLength,
   isViolated,
   obstacleOf,
+  replayOf,
   statusOf,
   systemCasesOf,
 } from './cells.ts'
@@ -111,6 +113,7 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
     .flatMap(({ result }) => (result ? shownViolations(result) : []))
     .map(({ severity }) => severity.unit)
   const hasFailed = status === 'failed'
+  const longRuns = hasFailed ? null : countLongRuns(cells)
   const hasAdvice = Boolean(chosen?.advice)
   useEffect(() => {
     if (!clickedId) return
@@ -123,7 +126,8 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
 
   function choose(cell: Cell): void {
     setClickedId(cell.id)
-    if (!isChallenge && cell.result) playFaults({ interventions: cell.interventions, until: cell.result.until })
+    const replay = replayOf(cell)
+    if (!isChallenge && replay) playFaults(replay)
   }
 
   function apply(remedy: TestedRemedy): void {
@@ -158,6 +162,7 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
           )}
         </p>
       </div>
+      {longRuns && <p className={css.note}>{t.longRuns(longRuns.finished, longRuns.planned)}</p>}
       {run === remediedRun && (
         <button type="button" className={controls.button} onClick={undoRemedy}>
           {t.undoRemedy}

@@ -30,6 +30,8 @@ export interface Cell {
   readonly fault: Fault | null
   readonly interventions: readonly Intervention[]
   readonly isRequired: boolean
+  /** True if its short run passed, and its result needs a longer fault. */
+  readonly needsLongRun?: boolean
   /** Both are null until they have been computed. Only a cell with a violation gets advice. */
   readonly result: CaseResult | null
   readonly advice: Advice | null
@@ -121,10 +123,24 @@ export function systemCasesOf(cells: readonly Cell[]): RankedSystemCase[] {
   )
 }
 
-/** Returns the cell whose faults are exactly those of the run. */
+/** The run that a cell describes: its longer fault, if that is what misses an objective. */
+export function replayOf({ interventions, result }: Cell): Pick<Run, 'interventions' | 'until'> | null {
+  const longer = result?.pileUp?.miss?.run
+  return result && { interventions: longer?.interventions ?? interventions, until: longer?.until ?? result.until }
+}
+
+/** While only the long runs are left: how many there are, and how many have ended. */
+export function countLongRuns(cells: readonly Cell[]): Record<'finished' | 'planned', number> | null {
+  const long = cells.filter(({ needsLongRun }) => needsLongRun)
+  const finished = long.filter(({ result }) => result).length
+  const isUnderWay = finished < long.length && cells.every(({ result, needsLongRun }) => result || needsLongRun)
+  return isUnderWay ? { finished, planned: long.length } : null
+}
+
+/** Returns the cell whose faults, or longer faults, are exactly those of the run. */
 export function cellOfRun(cells: readonly Cell[], run: Run): Cell | undefined {
-  const print = ({ interventions }: Cell | Run) => interventions.map(printIntervention).join('\n')
-  return cells.find((cell) => print(cell) === print(run))
+  const print = ({ interventions }: Pick<Run, 'interventions'>) => interventions.map(printIntervention).join('\n')
+  return cells.find((cell) => [cell, replayOf(cell) ?? cell].some((one) => print(one) === print(run)))
 }
 
 /** The same case before a change. While a component had one replica, to slow that one was to slow them all. */

@@ -8,7 +8,18 @@ import { defaultRun } from '../../../pattern-api/initialRuns.ts'
 import { findWeakPoints } from '../../../search/weakPoints/findWeakPoints.ts'
 import { type DesignJobResult, judgeDesign } from '../../../search/weakPoints/judgeDesign.ts'
 import { createTable } from '../../../search/weakPoints/table.ts'
-import { type Cell, changeOf, conclude, emptyCells, fewerLossesOf, hasAllVerdicts, statusOf } from './cells.ts'
+import {
+  type Cell,
+  cellOfRun,
+  changeOf,
+  conclude,
+  countLongRuns,
+  emptyCells,
+  fewerLossesOf,
+  hasAllVerdicts,
+  replayOf,
+  statusOf,
+} from './cells.ts'
 import { fillTable } from './fillTable.ts'
 
 const design = designOf({
@@ -78,6 +89,35 @@ test('keeps what it knew before a worker failed, and can leave out the remedies'
   ).toHaveLength(1)
 })
 
+test('makes the long runs after all the short ones, counts them, and replays the one that misses', async () => {
+  const mailer = designOf({
+    components: [
+      { id: 'users', kind: 'client', rate: 6, routes: { write: 1 } },
+      { id: 'mail', kind: 'queue', leaseMs: 2000 },
+      { id: 'sender', kind: 'worker', replicas: 2, workers: 1, timeMs: 250, shape: 'fixed' },
+    ],
+    connections: [
+      { from: 'users', to: 'mail', timeoutMs: 500 },
+      { from: 'mail', to: 'sender' },
+    ],
+    objectives: [{ kind: 'backlog', withinMs: 12_000 }],
+  })
+  const table = createTable({ ...run, design: writeDesign(mailer) }, compileDesign(mailer), judgeDesign)
+  const steps: (readonly Cell[])[] = []
+  const onChange = (cells: readonly Cell[]) => steps.push(cells)
+  await fillTable(table, emptyCells(table), { findsRemedies: false, workers: 1, onHeadroom: () => {}, onChange }).done
+  const counts = steps.flatMap((cells) => countLongRuns(cells) ?? [])
+  expect(counts.length).toBeGreaterThan(1)
+  expect(counts).toEqual(counts.map((_, finished) => ({ finished, planned: counts.length })))
+
+  const cells = steps.at(-1) ?? []
+  const cell = cells.find(({ id }) => id === 'crash sender') as Cell
+  expect(replayOf(cell)?.interventions.at(-1)).toMatchObject({
+    at: 2_000_000 + 1000 * Number(cell.result?.pileUp?.missedAfterMs),
+  })
+  expect(cellOfRun(cells, { ...run, ...replayOf(cell) })).toBe(cell)
+})
+
 function cellWith(verdicts: DesignJobResult['verdicts'], limit: DesignJobResult['limit'] = null): Cell {
   return {
     ...(empty[0] as Cell),
@@ -85,6 +125,7 @@ function cellWith(verdicts: DesignJobResult['verdicts'], limit: DesignJobResult[
       ...HEALTHY,
       verdicts,
       limit,
+      passes: true,
       pileUp: null,
       outage: null,
       bystander: null,

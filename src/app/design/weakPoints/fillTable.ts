@@ -1,6 +1,7 @@
-// Computes what the cells lack: all the verdicts first, then the headroom, and then the remedies, one cell after another.
+// Computes what the cells lack: the short runs first, then the long ones, the headroom, and the remedies, one cell after another.
 
 import { findHeadroom, type TestedHeadroom } from '../../../search/weakPoints/headroom.ts'
+import { findSuspicion, judgeLongCase } from '../../../search/weakPoints/longCases.ts'
 import { rank } from '../../../search/weakPoints/ranking.ts'
 import { findRemedies } from '../../../search/weakPoints/remedies/findRemedies.ts'
 import { judgeCase, type Table } from '../../../search/weakPoints/table.ts'
@@ -32,8 +33,22 @@ export function fillTable(table: Table, known: readonly Cell[], options: Options
     onChange(cells)
   }
 
+  async function judgeShortRun({ id, fault, result: known }: Cell): Promise<void> {
+    if (known) return
+    const result = await judgeCase(table, fault)
+    update(id, findSuspicion(table.design, fault, result) ? { needsLongRun: true } : { result })
+  }
+
   async function judge({ id, fault, result }: Cell): Promise<void> {
-    if (!result) update(id, { result: await judgeCase(table, fault) })
+    if (!result) update(id, { result: await judgeLongCase(table, fault, true) })
+  }
+
+  async function forEachCell(step: (cell: Cell) => Promise<void>): Promise<void> {
+    const waiting = cells.values()
+    const takeNext = async () => {
+      for (const cell of waiting) await step(cell)
+    }
+    await Promise.all(Array.from({ length: workers }, takeNext))
   }
 
   // The table simulates equal jobs only once, so asking twice costs nothing.
@@ -44,11 +59,8 @@ export function fillTable(table: Table, known: readonly Cell[], options: Options
   }
 
   async function fill(): Promise<void> {
-    const waiting = known.values()
-    const judgeNext = async () => {
-      for (const cell of waiting) await judge(cell)
-    }
-    await Promise.all(Array.from({ length: workers }, judgeNext))
+    await forEachCell(judgeShortRun)
+    await forEachCell(judge)
     onHeadroom(await findHeadroom(table))
     // A cell that the table does not show can still be opened by a link.
     for (const { id } of [...rank(casesOf(cells)).map(({ cell }) => cell), ...known]) {

@@ -2,12 +2,13 @@
 import { inBoth, joinSentences } from '../../../text/sentences.ts'
 import type { Fault } from '../faults.ts'
 import { reducesLosses } from '../outage.ts'
+import { shortenPileUp } from '../pileUps.ts'
 import { isRate } from '../severity.ts'
 import { judgeCase, type Table } from '../table.ts'
 import { type Case, causedViolations, type ObjectiveViolation } from '../weakPoints.ts'
 import { type Candidate, candidatesFor, nameRemedies } from './catalogue.ts'
 import { findObstacle } from './obstacle.ts'
-import { harmsData, harmsHealthy, harmsOtherFault, onlyOutlastsTest, withheld } from './remedyTexts.ts'
+import { harmsData, harmsHealthy, harmsOtherFault, onlyOutlastsTest, withheld, wouldNotLast } from './remedyTexts.ts'
 import { symptomOf } from './symptom.ts'
 import { type Refusal, type TestedRemedy, tryRemedy } from './tryRemedy.ts'
 
@@ -19,7 +20,8 @@ export interface Advice extends Pick<Case, 'obstacle' | 'tried'> {
 /** With this many changes that reduce the missed requests, the search for more stops. Ending a collapse is not enough. */
 const ENOUGH_OFFERS = 2
 
-export async function findRemedies(table: Table, fault: Fault | null): Promise<Advice> {
+/** If the advice `isBrief`, only the names of its remedies are shown, so it does not find out how long they last. */
+export async function findRemedies(table: Table, fault: Fault | null, isBrief = false): Promise<Advice> {
   const { design } = table
   const [{ latencies }, cell] = await Promise.all([judgeCase(table, null), judgeCase(table, fault)])
   const violations = causedViolations(cell)
@@ -63,12 +65,19 @@ export async function findRemedies(table: Table, fault: Fault | null): Promise<A
     refused['harms-data'].length > 0 && harmsData(namesOf(refused['harms-data'])),
     refused['would-not-last'].length > 0 && onlyOutlastsTest(namesOf(refused['would-not-last'])),
   ])
+  const described = isBrief ? offers : await Promise.all(offers.map((offer) => sayHowLong(table, offer)))
   return {
-    remedies: offers.filter(({ fixes }) => fixes.length > 0),
-    mitigations: offers.filter(({ fixes }) => fixes.length === 0),
+    remedies: described.filter(({ fixes }) => fixes.length > 0),
+    mitigations: described.filter(({ fixes }) => fixes.length === 0),
     tried,
     obstacle: obstacle.en ? obstacle : null,
   }
+}
+
+async function sayHowLong(table: Table, remedy: TestedRemedy): Promise<TestedRemedy> {
+  if (!remedy.pileUp) return remedy
+  const pileUp = await shortenPileUp(table, remedy.pileUp)
+  return { ...remedy, pileUp, effect: joinSentences([remedy.effect, wouldNotLast(pileUp.clause)]) }
 }
 
 /** False if the simpler remedy that it contains does as well. */

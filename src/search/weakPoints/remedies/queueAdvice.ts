@@ -6,7 +6,7 @@ import { joinSentences } from '../../../text/sentences.ts'
 import { arrivalsAwaitedBy } from './arrivals.ts'
 import { kindOf } from './symptom.ts'
 
-const QUEUE_NEEDS: LocalizedText = {
+export const QUEUE_NEEDS: LocalizedText = {
   en: 'Give that queue a backlog objective, and a lease and a number of deliveries that together outlast the fault.',
   fr: 'Donnez à cette file un objectif « Messages traités à temps », ainsi qu’un bail et un nombre de livraisons qui couvrent toute la panne.',
 }

@@ -47,7 +47,8 @@ export async function harmsHealthySystem(
  * Source: Bronson et al., "Metastable Failures in Distributed Systems" (HotOS 2021).
  */
 export async function collapsesUnderSpike(table: Table, remedied: Design): Promise<boolean> {
-  const { recovers, spikeFactor, factor } = await findHeadroom(table)
+  const { spikeFactor, factor } = await findHeadroom(table)
+  const { recovers } = await trySpike(table, table.design, spikeFactor)
   const survived = recovers ? spikeFactor : factor
   return survived > 1 && (await trySpike(table, remedied, survived)).recovers === false
 }

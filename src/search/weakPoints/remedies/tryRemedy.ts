@@ -2,6 +2,7 @@
 import type { Component, Design } from '../../../designer/design.ts'
 import { objectivesById } from '../../../designer/objectives/claimsOf.ts'
 import { describeObjective } from '../../../designer/objectives/wording.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { joinSentences } from '../../../text/sentences.ts'
 import { type Fault, faultEndUs } from '../faults.ts'
 import { hasRecovered } from '../figures.ts'
@@ -11,7 +12,7 @@ import type { DesignJobResult } from '../judgeDesign.ts'
 import { type Losses, lostPercent, MISSES_MIN, REMAINING_SHARE_MAX, reducesLosses } from '../outage.ts'
 import { findPileUp } from '../pileUps.ts'
 import { isAboutData, isRate } from '../severity.ts'
-import { type CaseResult, type DesignRun, judgeCase, type Table, withLaterSeed } from '../table.ts'
+import { type CaseResult, type DesignRun, judgeCase, type Table, type TestedPileUp, withLaterSeed } from '../table.ts'
 import { describeSeverity } from '../tableTexts.ts'
 import { CLEAR_POINTS } from '../violations.ts'
 import { causedViolations, idsWith, type ObjectiveViolation, type Remedy } from '../weakPoints.ts'
@@ -31,10 +32,11 @@ import {
   lostPercentOf,
 } from './tradeOffs.ts'
 
-export interface TestedRemedy extends Omit<Remedy, 'design' | 'link'> {
+export interface TestedRemedy extends Omit<Remedy, 'design' | 'link' | 'pileUp'> {
   /** The run of the design with the remedy, under the same fault. */
   readonly run: DesignRun
   readonly losses: Losses
+  readonly pileUp: TestedPileUp | null
 }
 
 /** Why a remedy that helps is not offered. */
@@ -121,7 +123,7 @@ export async function tryRemedy(
   const { growth } = result
   const atRisk = growth ? fixes.filter((objective) => threatens(design, growth, objective)) : []
   const watched = idsWith('violated', result).length === 0 ? idsWith('held', result) : atRisk
-  const pileUp = growth && (await findPileUp(table, design, fault, watched, growth))
+  const pileUp = growth && (await findPileUp(table, { design, fault, judges: watched }, growth))
   // A queue is there to sit out a fault, and no setting makes it do so for ever.
   const mayBuyTime = fault && growth && isBacklog(design, growth)
   if (!mayBuyTime && atRisk.some((objective) => objective === pileUp?.objective)) return 'would-not-last'
@@ -154,10 +156,9 @@ export async function tryRemedy(
     others.length > 0 && texts.nowMet(others.map((severity) => describeSeverity(severity).long)),
     ...(changesRequests ? describeLosses(design, eased, [before.losses, losses], fault !== null) : []),
     savesMessages(result) && texts.fewerLateMessages(before.lateMessages, result.lateMessages),
-    pileUp && texts.wouldNotLast(pileUp.clause),
     isLonger && texts.longerFault(endUs),
     bothMiss.length > 0 && texts.bothMiss(bothMiss),
-    before.collapse && (hasRecovered(result, normal) ? texts.RECOVERS : texts.STAYS_DOWN),
+    before.collapse && describeRecovery(result, normal),
     degraded - before.degraded > (succeeded * CLEAR_POINTS) / 100 && texts.degrades(degraded, succeeded),
     refused > Math.max(MISSES_MIN, normal.succeeded / 100) && texts.refusesInCalm(normal.succeeded, calm.succeeded),
     ...describeRisks(table.design, design),
@@ -173,7 +174,14 @@ export async function tryRemedy(
     helps: violated.filter((objective) => eased.includes(objective)),
     run: { ...run, until },
     losses,
+    pileUp,
   }
+}
+
+/** A system has not recovered while messages are stuck in a queue. */
+function describeRecovery(result: DesignJobResult, normal: DesignJobResult): LocalizedText {
+  if (!hasRecovered(result, normal)) return texts.STAYS_DOWN
+  return result.droppedMessages?.stuck ? result.droppedMessages.text : texts.RECOVERS
 }
 
 /** Messages that pile up threaten a backlog objective, and calls that pile up threaten the success of requests. */
