@@ -5,6 +5,7 @@ import { situationOf } from '../../../runs/situationOf.ts'
 import { frames, playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import { createFakeWorkers } from '../../../worker/fakeWorkers.ts'
+import { setProjected } from '../../ui/state/screenMode.ts'
 import { continueAfterEnding } from './exit.ts'
 import {
   causeCrash,
@@ -34,6 +35,7 @@ beforeEach(() => {
 
 afterEach(() => {
   stopDriving()
+  setProjected(false)
   useSession.getState().showStartPage()
   vi.useRealTimers()
   vi.unstubAllGlobals()
@@ -124,6 +126,20 @@ test('a replay plays the step from its start, and returns to the question that w
   expect(playing()).toBe(true)
   advanceMs(10_000)
   expect([phase(), playhead()]).toEqual(['asking', end])
+})
+
+test('on the projector, a replay keeps the question, and the remote moves on from it', { tags: 'long' }, async () => {
+  await openAndSettle('load-balancing', 'equal-turns', 1)
+  goForward()
+  setProjected(true)
+
+  replayStep()
+  expect(playhead()).toBe(1_900_000)
+  advanceMs(1000)
+  expect([phase(), playing()]).toEqual(['asking', true])
+  goForward()
+  await settle()
+  expect([useSession.getState().walkthrough?.step, phase()]).toEqual([2, 'playing'])
 })
 
 test('a step that is opened directly jumps to its end only once the run is simulated that far', {

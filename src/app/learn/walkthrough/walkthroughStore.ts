@@ -228,12 +228,15 @@ export function recordAnswer(step: number, choice: number): void {
   useWalkthroughStore.setState(({ answers }) => ({ answers: { ...answers, [step]: choice } }))
 }
 
-/** Plays the current step again. This is an explicit request, so it also plays for a user who prefers reduced motion. */
+/**
+ * Plays the current step again. This is an explicit request, so it also plays for a user who prefers reduced motion.
+ * A slide keeps its caption, its highlights and its question, since somebody is talking about them.
+ */
 export function replayStep(): void {
   const { phase, isReady } = useWalkthroughStore.getState()
   if (!activeStep?.span || !isReady || phase === 'ended') return
   if (phase !== 'playing') activeStep.phaseAfterReplay = phase
-  useWalkthroughStore.setState({ phase: 'playing', isReady: false })
+  useWalkthroughStore.setState({ phase: screenHas('slides') ? phase : 'playing', isReady: false })
   playAfter(REPLAY_DELAY_MS, activeStep, activeStep.span)
   useWalkthroughStore.setState({ isReady: true, animatedSpan: activeStep.span })
 }

@@ -21,7 +21,8 @@ export function SlideFooter({ marks, children }: { readonly marks: ReactNode; re
       {step !== undefined && stepCount && <p>{m.walkthrough.step(step + 1, stepCount)}</p>}
       {marks}
       {children ?? (
-        <p className={css.clock}>
+        // The video recorder reads the playhead.
+        <p className={css.clock} data-playhead-us={playheadUs}>
           {texts.simulatedTime} <span>{m.format.clock(playheadUs)}</span>
         </p>
       )}
