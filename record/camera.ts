@@ -15,6 +15,8 @@ const CAPTION = '[data-conclusion] p, [data-headline] > span, [data-caption]'
 interface Slide {
   readonly state: string
   readonly caption: string
+  /** Not a number unless the slide shows its clock. */
+  readonly playheadUs: number
 }
 
 interface CameraSettings {
@@ -29,6 +31,10 @@ export interface Camera {
   waitFor(element: Locator): Promise<void>
   /** Films one frame, and returns what it shows. */
   shoot(): Promise<Slide>
+  /** Lets the time of one frame pass without filming. */
+  skip(): Promise<Slide>
+  /** Films one frame, without letting time pass. */
+  addFrame(): Promise<void>
   /** Films for `ms`, during which `pageMs` pass in the page. A difference shortens or stretches one of its waits. */
   roll(ms: number, pageMs?: number): Promise<void>
   /** Films until the film has this length, if it is shorter. */
@@ -105,6 +111,8 @@ export async function createCamera(
     seconds,
     waitFor: async (element) => void (await waitUntil(async () => (await element.count()) > 0)),
     shoot,
+    skip: () => advance(frameMs),
+    addFrame,
     async roll(ms, pageMs) {
       const count = Math.ceil((ms * fps) / 1000)
       for (let index = 0; index < count; index++) await shoot(pageMs === undefined ? frameMs : pageMs / count)
@@ -126,5 +134,6 @@ async function tickAndRead([ms, captionSelector]: readonly [number, string]) {
   const isLoading = document.fonts.status === 'loading' || document.querySelector('.loading') !== null
   const state = document.querySelector<HTMLElement>('[data-slide-state]')?.dataset.slideState
   const caption = document.querySelector(captionSelector)?.textContent ?? ''
-  return { hasChanged, state: (!isLoading && state) || 'loading', caption }
+  const playheadUs = Number(document.querySelector<HTMLElement>('[data-playhead-us]')?.dataset.playheadUs)
+  return { hasChanged, state: (!isLoading && state) || 'loading', caption, playheadUs }
 }

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import type { Language } from '../src/text/localizedText.ts'
+import type { ScriptKind } from './storyScript.ts'
 
 const en = {
   prompt: 'What do you think?',
@@ -45,16 +46,38 @@ const STYLE = `
   }
 
   .film-card {
-    position: fixed; inset: 0; z-index: 100; display: grid; place-content: center; gap: 0.6em;
+    position: fixed; inset: 0; z-index: 100; display: grid; place-content: center; justify-items: center; gap: 0.6em;
     background: var(--paper); font-size: 4vh; text-align: center;
   }
   .film-card > * { margin: 0 }
   .film-card h1 { display: flex; align-items: center; justify-content: center; gap: 0.25em; font-size: 3.2em }
+  .film-card h2 { font-size: 2.2em }
+  .film-card h2 + p { max-width: 28em; font-size: 1.3em; line-height: 1.35; text-wrap: balance }
   .film-card svg { width: 1.1em }
   .film-card p + p { color: var(--ink-soft) }`
 
-export async function addFilmStyle(page: Page): Promise<void> {
-  await page.addStyleTag({ content: STYLE })
+/** A question takes the headline, and its answers a taller footer. The picture then keeps its size and place. */
+const FULL_STYLE = `
+  [data-story="true"] > footer { height: 3em }
+  ${SLIDE}[data-story="true"] { grid-template: "headline" auto "main" minmax(0, 1fr) "strip" auto / minmax(0, 1fr) }
+  ${SLIDE}[data-story="true"][data-wide] > section {
+    grid-area: strip; z-index: 1; display: grid; align-items: center; width: auto; height: 3em; padding: 0 1.25em;
+    overflow: hidden; border: 0; border-top: 1px solid var(--line); background: var(--surface);
+  }
+  ${SLIDE}[data-story="true"] > section fieldset { font-size: 0.72em }
+  ${SLIDE}[data-story="true"] > section legend, [data-film-hides-answers] > section { display: none !important }
+  [data-film-text]::before { padding-right: 4em; font-size: 1.1em }
+  [data-film-long]::before { font-size: 0.9em }`
+
+/** A longer text, which only a question can be, needs three lines of the headline. */
+const MAX_TWO_LINE_LENGTH = 135
+
+export async function addFilmStyle(page: Page, kind: ScriptKind): Promise<void> {
+  await page.addStyleTag({ content: kind === 'full' ? STYLE + FULL_STYLE : STYLE })
+}
+
+export function hideAnswers(page: Page, isHidden: boolean): Promise<void> {
+  return setAttribute(page, SLIDE, 'data-film-hides-answers', isHidden ? '' : null)
 }
 
 /** Shows a line for the course or the author, below the title card. Null removes it. */
@@ -63,8 +86,9 @@ export function showByline(page: Page, text: string | null): Promise<void> {
 }
 
 /** Shows a text in place of the slide's headline. Null brings the headline back. */
-export function coverHeadline(page: Page, text: string | null): Promise<void> {
-  return setAttribute(page, HEADLINE, 'data-film-text', text)
+export async function coverHeadline(page: Page, text: string | null): Promise<void> {
+  await setAttribute(page, HEADLINE, 'data-film-text', text)
+  await setAttribute(page, HEADLINE, 'data-film-long', text && text.length > MAX_TWO_LINE_LENGTH ? '' : null)
 }
 
 /** Asks for the viewer's answer, in place of the headline. */
@@ -75,6 +99,20 @@ export function showPrompt(page: Page, lang: Language): Promise<void> {
 /** Shows the seconds that are left to answer, beside the prompt. Null removes them. */
 export function showCountdown(page: Page, seconds: number | null): Promise<void> {
   return setAttribute(page, HEADLINE, 'data-film-count', seconds === null ? null : String(seconds))
+}
+
+/** Covers the slide with a pattern's name and what it is for, until the returned function is called. */
+export async function showPurposeCard(page: Page, name: string, summary: string): Promise<() => Promise<void>> {
+  const card = await page.evaluateHandle(
+    ([heading, text]) => {
+      const element = Object.assign(document.createElement('div'), { className: 'film-card' })
+      element.append(Object.assign(document.createElement('h2'), { textContent: heading }))
+      element.append(Object.assign(document.createElement('p'), { textContent: text }))
+      return document.body.appendChild(element)
+    },
+    [name, summary],
+  )
+  return () => card.evaluate((element) => element.remove())
 }
 
 export async function showLastCard(page: Page, lang: Language): Promise<void> {

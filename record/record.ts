@@ -10,7 +10,7 @@ import { type Film, findFilms } from './films.ts'
 import type { Options } from './options.ts'
 import { photographGuides, photographLab, photographLesson, recordDemo } from './recordDemo.ts'
 import { formatScript, writeScript } from './script.ts'
-import { isRecordingFolder, prepareVoice } from './voice.ts'
+import { isRecordingFolder, prepareNarration } from './voice.ts'
 import { writeVideo } from './writeVideo.ts'
 
 /** What makes each picture, by the name of its option. */
@@ -35,7 +35,7 @@ export async function record(options: Options): Promise<void> {
   const films = await findFilms(options.subjects)
   if (!options.writesScript) return writeVideos(films, options)
   for (const film of films)
-    writeFile(`${basePathOf(film, options)}.script.txt`, formatScript(await writeScript(film, lang)))
+    writeFile(`${basePathOf(film, options)}.script.txt`, formatScript(await writeScript(film, lang, 'full')))
 }
 
 async function writeVideos(films: readonly Film[], options: Options): Promise<void> {
@@ -47,8 +47,7 @@ async function writeVideos(films: readonly Film[], options: Options): Promise<vo
   let app: App | undefined
   try {
     for (const [index, film] of films.entries()) {
-      const script = await writeScript(film, lang)
-      const voice = voiceName === undefined ? undefined : await prepareVoice(voiceName, script.lines, lang)
+      const { script, voice } = await prepareNarration(film, voiceName, lang)
       app ??= await openApp()
       const basePath = basePathOf(film, options)
       const label = `${film.name} (${index + 1} of ${films.length})`

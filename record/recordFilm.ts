@@ -1,5 +1,5 @@
 // Presents a film on the projector as a teacher would, with the same keys, and leaves time to hear or to read every
-// text. The subtitles only repeat what is on screen, so the film can be watched without them.
+// text. A silent film's subtitles only repeat what is on screen, so it can be watched without them.
 import type { Page } from '@playwright/test'
 import { planTexts } from '../src/app/teach/plans/texts.ts'
 import { FOR_TEACHERS } from '../src/app/ui/i18n/forTeachers.ts'
@@ -8,11 +8,20 @@ import { leadInDelayMs } from '../src/runs/walkthroughs/stepTiming.ts'
 import type { Language } from '../src/text/localizedText.ts'
 import type { Utterance } from './audio.ts'
 import { type Camera, createCamera } from './camera.ts'
+import { explainStep } from './explainStep.ts'
 import { createNarrator, type Narrator } from './narrator.ts'
 import type { FrameSize } from './options.ts'
-import { addFilmStyle, coverHeadline, showByline, showCountdown, showLastCard, showPrompt } from './overlays.ts'
-import type { PartScript, Script } from './script.ts'
-import type { Line, QuestionScript, StepScript, StoryScript } from './storyScript.ts'
+import {
+  addFilmStyle,
+  coverHeadline,
+  showByline,
+  showCountdown,
+  showLastCard,
+  showPrompt,
+  showPurposeCard,
+} from './overlays.ts'
+import type { PartScript, Purpose, Script } from './script.ts'
+import type { Line, QuestionScript, ScriptKind, StepScript, StoryScript } from './storyScript.ts'
 import { toSubtitles } from './subtitles.ts'
 import { CARD_MS, FADE_MS, leadInWaitMs, MIN_LEAD_IN_MS, readingMs } from './timing.ts'
 import type { Voice } from './voice.ts'
@@ -46,6 +55,7 @@ export interface Tracks {
 }
 
 interface Studio extends FilmOptions {
+  readonly kind: ScriptKind
   readonly page: Page
   readonly camera: Camera
   readonly narrator: Narrator
@@ -71,6 +81,7 @@ export async function recordFilm(page: Page, script: Script, options: FilmOption
   const lastFrameSeconds = () => camera.seconds() - 1 / fps
   const studio: Studio = {
     ...options,
+    kind: script.kind,
     page,
     camera,
     narrator,
@@ -85,14 +96,15 @@ export async function recordFilm(page: Page, script: Script, options: FilmOption
   try {
     await page.goto(baseUrl + (await writePlanLink(plan)).hash)
     addChapter(plan.title[lang])
-    await showCover(studio, script.cover)
+    await showCover(studio, script)
     for (const [index, partScript] of script.parts.entries()) {
-      const { part } = partScript
+      const { part, purpose } = partScript
       Object.assign(position, { part: link ? '' : `part ${index + 1} of ${plan.parts.length}`, step: '' })
+      if (!link || part.kind !== 'story') addChapter(part.title[lang])
+      if (purpose) await showPurpose(studio, purpose)
       if (link) await page.evaluate((hash) => location.assign(hash), link)
       else await page.keyboard.press('PageDown')
       await camera.waitFor(page.locator(link ? '[data-slide-state] footer' : `[data-plan-part="${index}"]`))
-      if (!link || part.kind !== 'story') addChapter(part.title[lang])
       await showPart(studio, partScript)
     }
     studio.offerPoster()
@@ -111,23 +123,33 @@ export async function recordFilm(page: Page, script: Script, options: FilmOption
   }
 }
 
-async function showCover({ page, camera, narrator, lang, byline }: Studio, lines: readonly Line[]): Promise<void> {
+async function showCover(studio: Studio, { kind, purpose, cover }: Script): Promise<void> {
+  const { page, camera, narrator, lang, byline } = studio
   const fold = page.getByRole('dialog').getByText(FOR_TEACHERS[lang], { exact: true })
   await camera.waitFor(fold)
   await fold.press('Enter')
   const project = page.getByRole('dialog').getByRole('button', { name: planTexts[lang].project, exact: true })
   await camera.waitFor(project)
-  await addFilmStyle(page)
+  await addFilmStyle(page, kind)
   // Full screen would give the page the size of the screen.
   await page.evaluate(() => Reflect.deleteProperty(Element.prototype, 'requestFullscreen'))
   await project.press('Enter')
   await camera.waitFor(page.locator('[data-slide-state]'))
+  if (purpose) await showPurpose(studio, purpose)
+  const startSeconds = camera.seconds()
   await showByline(page, byline || null)
-  for (const line of lines) await narrator.say(line)
+  for (const line of cover) await narrator.say(line)
   await camera.roll(CARD_MS)
-  if (byline) await camera.rollUntil(readingMs(byline) / 1000)
+  if (byline) await camera.rollUntil(startSeconds + readingMs(byline) / 1000)
   await camera.rollUntil(narrator.doneSeconds())
   await showByline(page, null)
+}
+
+async function showPurpose(studio: Studio, { name, summary }: Purpose): Promise<void> {
+  const removeCard = await showPurposeCard(studio.page, name.text, summary.text)
+  await hold(studio, name)
+  await hold(studio, summary)
+  await removeCard()
 }
 
 /** Work for the class is only read out, since playing its run could give the answer away. */
@@ -143,22 +165,28 @@ async function showPart(studio: Studio, { part, title, story, closing, brief }: 
 }
 
 async function showStory(studio: Studio, { steps, ending }: StoryScript): Promise<void> {
-  const { page } = studio
+  const { page, kind } = studio
   for (const [index, step] of steps.entries()) {
-    const { caption, explanation, question } = step
-    studio.onStep(caption.text, index, steps.length)
-    await playStep(studio, step)
-    await hold(studio, caption)
-    studio.offerPoster()
-    await explainAnswer(studio, explanation)
-    if (question) {
-      // The verdict on the previous question comes first.
-      if (explanation.length > 0) await page.keyboard.press('PageDown')
-      await ask(studio, question)
-    }
+    studio.onStep(step.title, index, steps.length)
+    await (kind === 'full' ? explainStep : showStep)(studio, step)
+    if (step.question) await countDown(studio)
+    await coverHeadline(page, null)
     await page.keyboard.press('PageDown')
   }
   if (ending) await hold(studio, ending)
+}
+
+/** Shows a step of a short script, up to the countdown. */
+async function showStep(studio: Studio, step: StepScript): Promise<void> {
+  const { speech, explanation, question } = step
+  await playStep(studio, step)
+  await hold(studio, speech)
+  studio.offerPoster()
+  await explainAnswer(studio, explanation)
+  if (!question) return
+  // The verdict on the previous question comes first.
+  if (explanation.length > 0) await studio.page.keyboard.press('PageDown')
+  await ask(studio, question)
 }
 
 /** The page's own wait before a step is made to last as long as the film's. A spoken step plays while it is spoken. */
@@ -180,22 +208,23 @@ async function explainAnswer(studio: Studio, explanation: readonly Line[]): Prom
     await coverHeadline(studio.page, line.text)
     await hold(studio, line)
   }
-  await coverHeadline(studio.page, null)
 }
 
 /** In a silent film, the answers get no time of their own, because they stay on screen until the next step has played. */
 async function ask(studio: Studio, { asks, answers }: QuestionScript): Promise<void> {
-  const { page, camera, narrator, lang, pauseSeconds } = studio
+  const { page, camera, narrator, lang } = studio
   await showPrompt(page, lang)
   await hold(studio, asks)
   for (const answer of answers) await narrator.say(answer)
   await camera.rollUntil(narrator.doneSeconds())
+}
+
+async function countDown({ page, camera, pauseSeconds }: Studio): Promise<void> {
   for (let left = pauseSeconds; left > 0; left--) {
     await showCountdown(page, left)
     await camera.roll(1000)
   }
   await showCountdown(page, null)
-  await coverHeadline(page, null)
 }
 
 /**

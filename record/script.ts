@@ -2,6 +2,8 @@
 import { openingStory } from '../src/app/learn/course/openingStory.ts'
 import { loadBrief } from '../src/app/teach/projector/brief.ts'
 import { findStory } from '../src/pattern-api/prediction.ts'
+import { loadPattern } from '../src/patterns/loadPattern.ts'
+import { DESIGN_CARD } from '../src/runs/designCard.ts'
 import { readLink } from '../src/runs/links/link.ts'
 import { loadPatternOf } from '../src/runs/patternOfRun.ts'
 import type { PlanPart, StoryPart } from '../src/runs/plans/plan.ts'
@@ -12,10 +14,19 @@ import { US_PER_MS } from '../src/sim/time.ts'
 import type { Language } from '../src/text/localizedText.ts'
 import type { Film } from './films.ts'
 import { hasWords } from './speakable.ts'
-import { type Line, type StoryScript, writeStoryScript } from './storyScript.ts'
+import { type Line, type ScriptKind, type StoryScript, writeStoryScript } from './storyScript.ts'
+
+/** A design is no pattern, so it has no summary of its own. */
+const DESIGN_SUMMARY = {
+  en: 'A simplified model of a system shows how it behaves under load, and what happens when one of its parts fails.',
+  fr: 'Un modèle simplifié d’un système montre comment il réagit à la charge, et à la panne de l’un de ses composants.',
+}
 
 export interface Script {
   readonly film: Film
+  readonly kind: ScriptKind
+  /** Opens the full film of a story or a run. */
+  readonly purpose: Purpose | undefined
   /** What is said over the title card. */
   readonly cover: readonly Line[]
   readonly parts: readonly PartScript[]
@@ -23,8 +34,16 @@ export interface Script {
   readonly lines: readonly Line[]
 }
 
+/** A pattern's name, and what it is for. */
+export interface Purpose {
+  readonly name: Line
+  readonly summary: Line
+}
+
 export interface PartScript {
   readonly part: PlanPart
+  /** In a plan's full script, introduces each pattern before its first part. */
+  readonly purpose: Purpose | undefined
   /** Unset if the title card has said it. */
   readonly title: Line | undefined
   /** The part itself, or the prediction that leads into it. */
@@ -35,32 +54,45 @@ export interface PartScript {
   readonly brief: readonly Line[]
 }
 
-export async function writeScript(film: Film, lang: Language): Promise<Script> {
+/** A folder of recordings is matched to a script by its number of lines, so the full one must always have more. */
+export async function writeScript(film: Film, lang: Language, kind: ScriptKind): Promise<Script> {
   const lines: Line[] = []
   function addLine(text: string): Line {
     const line = { text }
     if (hasWords(text)) lines.push(line)
     return line
   }
-  const cover = listCoverTexts(film, lang).map(addLine)
+  const introduced = new Set<string>()
+  async function introduce(part: PlanPart | undefined): Promise<Purpose | undefined> {
+    if (kind === 'short' || !part || introduced.has(part.pattern)) return undefined
+    introduced.add(part.pattern)
+    const { title, summary } = (await loadPattern(part.pattern))?.card ?? { ...DESIGN_CARD, summary: DESIGN_SUMMARY }
+    return { name: addLine(title[lang]), summary: addLine(summary[lang]) }
+  }
+  const purpose = film.link ? await introduce(film.plan.parts[0]) : undefined
+  const cover = listCoverTexts(film, lang)
+    .filter((text) => text !== purpose?.name.text)
+    .map(addLine)
   const parts: PartScript[] = []
   for (const part of film.plan.parts) {
+    const partPurpose = await introduce(part)
     const title = film.link ? undefined : addLine(part.title[lang])
     const opening = openingStory(part)
-    const story = opening ? await loadStoryScript(opening, lang, addLine) : undefined
+    const story = opening ? await loadStoryScript(opening, { lang, kind }, addLine) : undefined
     const { paragraphs, goals = [] } = await loadBrief(part, lang)
     // In a plan, a run's instructions take the place of its captions.
     const showsCaptions = part.kind === 'run' && (film.link || paragraphs.length === 0)
     const closing = showsCaptions ? await findClosing(part.link, lang) : undefined
     parts.push({
       part,
+      purpose: partPurpose,
       title,
       story,
       closing: closing ? addLine(closing) : undefined,
       brief: [...paragraphs, ...goals].map(addLine),
     })
   }
-  return { film, cover, parts, lines }
+  return { film, kind, purpose, cover, parts, lines }
 }
 
 function listCoverTexts({ plan, link }: Film, lang: Language): string[] {
@@ -69,11 +101,15 @@ function listCoverTexts({ plan, link }: Film, lang: Language): string[] {
   return part.kind === 'story' ? [plan.title[lang], part.title[lang]] : [part.title[lang]]
 }
 
-async function loadStoryScript({ pattern: patternId, id }: StoryPart, lang: Language, addLine: (text: string) => Line) {
-  const pattern = await loadStoryPattern(patternId, id, { language: lang })
+async function loadStoryScript(
+  { pattern: patternId, id }: StoryPart,
+  options: { readonly lang: Language; readonly kind: ScriptKind },
+  addLine: (text: string) => Line,
+): Promise<StoryScript> {
+  const pattern = await loadStoryPattern(patternId, id, { language: options.lang })
   const story = findStory(pattern, id)
   if (!pattern || !story) throw new Error(`The pattern ${patternId} has no story ${id}.`)
-  return writeStoryScript(story, rehearse(pattern, story).steps, lang, addLine)
+  return writeStoryScript(story, rehearse(pattern, story).steps, options, addLine)
 }
 
 /** Returns the author's closing sentence, or else the conclusion of the run's situation. */

@@ -13,7 +13,9 @@ test.each([
   ['Event #2 of the window 4–6 s has [0,1,1].', 'Event number 2 of the window 4 to 6 seconds has 0, 1, 1.'],
   ['A server asks Bank A. A is slow.', 'A server asks Bank eigh. eigh is slow.'],
   ['Slack, 2022 · A routine upgrade', 'Slack, 2022: A routine upgrade'],
-  ['Answer III: min.insync.replicas', 'Answer 3: min dot insync dot replicas'],
+  ['Set min.insync.replicas', 'Set min dot insync dot replicas'],
+  ['A client–server call puts 40 kB in /lock', 'A client-server call puts 40 kilobytes in slash lock'],
+  ['4B beats 4A among 3f + 1', '4 B beats 4 eigh among 3 F plus 1'],
   ['The 3 servers have 2 more', 'The 3 servers have 2 more'],
 ])('says “%s” in English', (text, spoken) => {
   expect(toSpeakable(text, 'en')).toBe(spoken)
@@ -24,6 +26,7 @@ test.each([
   ['s1 écrit y = 9, et il y a ×4 appels', 'S 1 écrit i grec égale 9, et il y a fois 4 appels'],
   ['R + W > N', 'R plus W est supérieur à N'],
   ['Le n° 2 perd 10\u00a0€, soit 99,5\u202f%', 'Le numéro 2 perd 10 euros, soit 99,5 pour cent'],
+  ['Un COMMIT de 6\u00a0ko part en 2e, vers US-East', 'Un commite de 6 kilooctets part en 2e, vers U S-East'],
   ['Le serveur 1 s’arrête', 'Le serveur 1 s’arrête'],
 ])('says “%s” in French', (text, spoken) => {
   expect(toSpeakable(text, 'fr')).toBe(spoken)

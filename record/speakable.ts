@@ -13,6 +13,8 @@ const UNITS: Readonly<Record<string, Readonly<Record<Language, readonly [string,
   s: { en: ['second', 'seconds'], fr: ['seconde', 'secondes'] },
   min: { en: ['minute', 'minutes'], fr: ['minute', 'minutes'] },
   h: { en: ['hour', 'hours'], fr: ['heure', 'heures'] },
+  kB: { en: ['kilobyte', 'kilobytes'], fr: ['kilooctet', 'kilooctets'] },
+  ko: { en: ['kilobyte', 'kilobytes'], fr: ['kilooctet', 'kilooctets'] },
   '€': { en: ['euro', 'euros'], fr: ['euro', 'euros'] },
 }
 
@@ -40,7 +42,6 @@ const WORDS = {
   fr: { to: 'à', number: 'numéro', perSecond: 'par seconde', dot: 'point' },
 }
 
-const NUMERALS = ['I', 'II', 'III', 'IV']
 const WORD_START = "(?<![\\p{L}\\d’'])"
 const WORD_END = "(?![\\p{L}\\d’'])"
 const NUMBER = '\\d+(?:[.,]\\d+)*'
@@ -76,7 +77,6 @@ function tidy(text: string): string {
 function listRules(lang: Language): Rule[] {
   const { to, number, perSecond, dot } = WORDS[lang]
   return [
-    [/^(Answer|Réponse) (IV|I{1,3})\b/g, (_, word, numeral = '') => `${word} ${NUMERALS.indexOf(numeral) + 1}`],
     // A vector, whose commas are not decimal.
     [/\[(\d+(?:,\d+)+)\]/g, (_, items = '') => items.replaceAll(',', ', ')],
     // All three programs read double brackets as phonemes or as commands.
@@ -95,12 +95,16 @@ function listRules(lang: Language): Rule[] {
     [/<=/g, () => '≤'],
     [compile(`[${Object.keys(SYMBOLS).join('')}]`), (symbol) => ` ${SYMBOLS[symbol]?.[lang]} `],
     [/ [·–—] /g, () => ': '],
+    [/(?<=\p{L})–(?=\p{L})/gu, () => '-'],
     [/(?<=\p{L})\/(?=\p{L})/gu, () => ', '],
+    [/(?<= )\/(?=\p{L})/gu, () => 'slash '],
     [/(?<=\p{Ll})\.(?=\p{Ll}{2})/gu, () => ` ${dot} `],
     // An id is a letter and a number. A capital is less likely to be taken for a word or a unit.
     [compile(`(?<![\\p{L}\\d])([a-zA-Z])(\\d+)(?![\\p{L}\\d])`), (_, letter = '', n) => `${letter.toUpperCase()} ${n}`],
+    // So is “4A”, and “3f” is a product. In French, “2e” is an ordinal.
+    [compile(`${WORD_START}(\\d+)([a-df-zA-Z])${WORD_END}`), (_, n, letter = '') => `${n} ${letter.toUpperCase()}`],
     // These would be read as words.
-    [/\b(?:AP|AWS|QoS|2PC)\b/g, (initials) => [...initials.toUpperCase()].join(' ')],
+    [/\b(?:AP|ATM|AWS|EUR|IoT|ISR|QoS|RGA|US|2PC)\b/g, (initials) => [...initials.toUpperCase()].join(' ')],
   ]
 }
 
@@ -119,6 +123,8 @@ const ENGLISH_RULES: readonly Rule[] = [
 const FRENCH_RULES: readonly Rule[] = [
   // The digit would be read in the masculine.
   [/(?<![\d,])1(?= (?:(?:micro|milli)?seconde|minute|heure)\b)/g, () => 'une'],
+  // Its last letter would be silent.
+  [/\bcommits?\b/gi, () => 'commite'],
   // The variable would be read as the pronoun.
   [compile(`${WORD_START}y(?= *(?:[,.;:?!]|$|égale|vaut))`), () => 'i grec'],
 ]

@@ -5,11 +5,12 @@ import { join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { requireMediaPrograms } from '../tests/tools/mediaPrograms.ts'
 import { type Sound, secondsOf } from './audio.ts'
+import { readRecordings } from './recordings.ts'
 import { withDraftFolder } from './stopping.ts'
-import { prepareVoice } from './voice.ts'
+import { prepareProgram } from './voice.ts'
 
 const LINE = { text: 'Server A waits 400 ms.' }
-const speak = async (command: string, line = LINE) => (await prepareVoice(command, [line], 'en'))(line)
+const speak = async (command: string, line = LINE) => (await prepareProgram(command, [line], 'en'))(line)
 const runNode = (code: string) => `"${process.execPath}" -e "${code}"`
 
 describe('a program', { tags: ['long'] }, () => {
@@ -67,16 +68,29 @@ describe('a folder of recordings', { tags: ['long'] }, () => {
       recordTone(join(folder, '1.wav'), 1)
       recordTone(join(folder, '02 second take.m4a'), 2)
       for (const name of ['.DS_Store', 'saga.en.script.txt']) writeFileSync(join(folder, name), '')
-      const sounds = (await Promise.all(lines.map(await prepareVoice(folder, lines, 'en')))) as Sound[]
-      expect(sounds.map(secondsOf)).toEqual([expect.closeTo(1.2, 1), expect.closeTo(2.2, 1)])
+      const { sounds } = await readRecordings(folder, { full: { lines }, short: { lines: [LINE] } })
+      expect(lines.map((line) => secondsOf(sounds.get(line) as Sound))).toEqual([
+        expect.closeTo(1.2, 1),
+        expect.closeTo(2.2, 1),
+      ])
+    }))
+
+  test('of version 1.4.0 is told which of its own lines it lacks', () =>
+    withDraftFolder(async (folder) => {
+      recordTone(join(folder, '02.wav'), 1)
+      const scripts = { full: { lines: [LINE, LINE, LINE] }, short: { lines: [{ text: 'Saga' }, LINE] } }
+      await expect(readRecordings(folder, scripts)).rejects.toThrow(/do\.\n {2}Line 01 has no recording: Saga$/)
     }))
 
   test('is refused with the list of its problems', () =>
     withDraftFolder(async (folder) => {
       const lines = ['One', 'Two', 'Three'].map((text) => ({ text }))
       for (const name of ['01.wav', '03.mp3', '3.wav', '04.wav', 'intro.wav']) writeFileSync(join(folder, name), 'text')
-      const error = await prepareVoice(folder, lines, 'en').catch((reason) => reason)
-      expect(error.message.split('\n  ').slice(1)).toEqual([
+      const error = await readRecordings(folder, { full: { lines }, short: { lines: [LINE, LINE] } }).catch(
+        (reason) => reason,
+      )
+      expect(error.message.split('\n  ')).toEqual([
+        expect.stringMatching(/each of the 3 lines that --script writes.* The 2 lines of the script of version 1.4.0/),
         '01.wav is not audio that ffmpeg can read.',
         'Line 02 has no recording: Two',
         'Line 03 has several recordings: 03.mp3, 3.wav',

@@ -2,7 +2,9 @@
 import { statSync } from 'node:fs'
 import type { Language } from '../src/text/localizedText.ts'
 import type { Sound } from './audio.ts'
+import type { Film } from './films.ts'
 import { readRecordings } from './recordings.ts'
+import { type Script, writeScript } from './script.ts'
 import { hasWords } from './speakable.ts'
 import { isKnownProgram, synthesize } from './speechProgram.ts'
 import type { Line } from './storyScript.ts'
@@ -15,12 +17,25 @@ export function isRecordingFolder(name: string): boolean {
   return !isKnownProgram(name) && statSync(name, { throwIfNoEntry: false })?.isDirectory() === true
 }
 
-/** Rejects, with the cause, unless every one of the lines can be spoken. `name` is the value of `--voice`. */
-export async function prepareVoice(name: string, lines: readonly Line[], lang: Language): Promise<Voice> {
-  if (isRecordingFolder(name)) {
-    const recordings = await readRecordings(name, lines)
-    return async (line) => recordings.get(line)
-  }
+/** Returns the script to film, and the voice that says it. `name` is the value of `--voice`. */
+export async function prepareNarration(
+  film: Film,
+  name: string | undefined,
+  lang: Language,
+): Promise<{ readonly script: Script; readonly voice?: Voice }> {
+  if (name === undefined) return { script: await writeScript(film, lang, 'short') }
+  const full = await writeScript(film, lang, 'full')
+  if (!isRecordingFolder(name)) return { script: full, voice: await prepareProgram(name, full.lines, lang) }
+  const { script, sounds } = await readRecordings(name, { full, short: await writeScript(film, lang, 'short') })
+  if (script !== full)
+    console.error(
+      `These ${script.lines.length} recordings are taken for the script of version 1.4.0. --script now writes a fuller one, of ${full.lines.length} lines, which explains each step.`,
+    )
+  return { script, voice: async (line) => sounds.get(line) }
+}
+
+/** Rejects, with the cause, unless every one of the lines can be spoken. */
+export async function prepareProgram(name: string, lines: readonly Line[], lang: Language): Promise<Voice> {
   const sounds = new Map<string, Sound>()
   async function speak({ text }: Line): Promise<Sound | undefined> {
     if (hasWords(text) && !sounds.has(text)) sounds.set(text, await synthesize(name, text, lang))

@@ -5,7 +5,7 @@ import { writeStoryScript } from '../../record/storyScript.ts'
 import type { Walkthrough } from '../../src/pattern-api/walkthrough.ts'
 import type { StepTexts } from '../../src/runs/walkthroughs/evaluateStep.ts'
 import type { RehearsedStep } from '../../src/runs/walkthroughs/rehearsal.ts'
-import type { LocalizedText } from '../../src/text/localizedText.ts'
+import type { Language, LocalizedText } from '../../src/text/localizedText.ts'
 import { stripMarkup } from '../../src/text/markup.ts'
 
 /** In characters, without markup and with the numbers filled in. */
@@ -46,14 +46,18 @@ const UNSPEAKABLE = /[^\p{Script=Latin}\d .,:;?!…’“”«»()-]|\p{L}\d|\d\
 export function findUnspeakableTexts(walkthrough: Walkthrough, played: readonly RehearsedStep[]): string[] {
   return (['en', 'fr'] as const).flatMap((lang) => {
     const texts = [walkthrough.title[lang]]
-    writeStoryScript(walkthrough, played, lang, (text) => {
+    writeStoryScript(walkthrough, played, { lang, kind: 'full' }, (text) => {
       texts.push(text)
       return { text }
     })
-    return texts.flatMap((text) => {
-      const found = UNSPEAKABLE.exec(toSpeakable(text, lang))?.[0]
-      return found ? [`A voice cannot say “${found}” in “${text}”. Add a rule to record/speakable.ts.`] : []
-    })
+    return findUnspeakableLines(texts, lang)
+  })
+}
+
+export function findUnspeakableLines(texts: readonly string[], lang: Language): string[] {
+  return texts.flatMap((text) => {
+    const found = UNSPEAKABLE.exec(toSpeakable(text, lang))?.[0]
+    return found ? [`A voice cannot say “${found}” in “${text}”. Add a rule to record/speakable.ts.`] : []
   })
 }
 

@@ -4,16 +4,16 @@ import { type Film, findFilms } from '../../../record/films.ts'
 import { recordDemo } from '../../../record/recordDemo.ts'
 import { recordFilm } from '../../../record/recordFilm.ts'
 import { writeScript } from '../../../record/script.ts'
-import type { Line, StepScript } from '../../../record/storyScript.ts'
+import type { Line, ScriptKind, StepScript } from '../../../record/storyScript.ts'
 import { DEFAULT_FPS, DEFAULT_PAUSE_S, readingMs } from '../../../record/timing.ts'
 import { formatVtt, withEnds } from '../../../record/vtt.ts'
 import { findStory } from '../../../src/pattern-api/prediction.ts'
 import leaderFollower from '../../../src/patterns/leader-follower/pattern.ts'
 import { expect, test, withMotion } from '../support/fixtures.ts'
 
-async function scriptOf(subject: string) {
+async function scriptOf(subject: string, kind: ScriptKind = 'short') {
   const [film] = await findFilms([subject])
-  return writeScript(film as Film, 'en')
+  return writeScript(film as Film, 'en', kind)
 }
 
 test.describe('a video', () => {
@@ -62,7 +62,10 @@ test.describe('a video', () => {
     expect(screens.at(-1)?.text).toContain('Watchwhichvalueitgets')
   })
 
-  test('with a voice, plays a step while it is spoken, and counts down in silence', async ({ page, baseURL }) => {
+  test('with recordings of version 1.4.0, plays a step while it is spoken, and counts down in silence', async ({
+    page,
+    baseURL,
+  }) => {
     const script = await scriptOf('leader-follower/saved-but-not-everywhere')
     const [{ leadIn, question }] = script.parts.flatMap(({ story }) => story?.steps ?? []) as [StepScript]
     const fps = 5
@@ -92,6 +95,44 @@ test.describe('a video', () => {
     const isInCountdown = (time: number) => time >= countdownSeconds && time < countdownSeconds + 0.9
     expect(utterances.filter(({ startSeconds }) => isInCountdown(startSeconds))).toEqual([])
     expect(withEnds(subtitles, seconds).map(({ text }) => text)).toContain(question?.answers[0]?.text)
+  })
+
+  test('with a voice, replays a step under its explanation, and never moves its picture', async ({ page, baseURL }) => {
+    test.slow()
+    const script = await scriptOf('leader-follower/saved-but-not-everywhere', 'full')
+    const [first, second] = script.parts.flatMap(({ story }) => story?.steps ?? []) as [StepScript, StepScript]
+    const fps = 5
+    const sounds = new Map(
+      script.lines.map((line) => [line, new Int16Array(SAMPLE_RATE * (line === first.speech ? 12 : 1))]),
+    )
+    const frames: (ReturnType<typeof readScreen> & { jpeg: Buffer; room: string })[] = []
+    const { utterances } = await recordFilm(page, script, {
+      lang: 'en',
+      fps,
+      baseUrl: baseURL ?? '',
+      maxSeconds: 40,
+      pauseSeconds: 1,
+      voice: async (line) => sounds.get(line),
+      async onFrame(jpeg) {
+        const room = JSON.stringify(await page.getByRole('main').boundingBox())
+        frames.push({ ...(await page.evaluate(readScreen)), jpeg, room })
+      },
+    })
+
+    const frameOf = (line: Line | undefined) =>
+      Math.ceil(fps * (utterances.find(({ sound }) => sound === sounds.get(line as Line))?.startSeconds ?? Number.NaN))
+    const squeeze = (text = '') => text.replace(/\s/g, '')
+    expect(frames[0]?.text).toContain(squeeze(leaderFollower.card.summary.en))
+    const explaining = frames.slice(frameOf(first.speech) + fps, frameOf(first.question?.asks) - 1)
+    expect(new Set(explaining.map(({ jpeg }) => jpeg.toString('base64'))).size).toBeGreaterThan(2 * fps)
+    for (const { text } of explaining) {
+      expect(text).toContain(squeeze(first.title))
+      expect(text).not.toContain(squeeze(first.leadIn.text))
+      expect(text).not.toContain(squeeze(first.question?.asks.text))
+    }
+    expect(frames.find(({ count }) => count)?.text).toContain(squeeze(first.question?.asks.text))
+    expect(frameOf(second.speech)).toBeLessThan(frames.length)
+    expect(new Set(frames.slice(frameOf(first.leadIn)).map(({ room }) => room)).size).toBe(1)
   })
 
   test('subtitles a run’s captions, and speaks its title and its closing sentence', async ({ page, baseURL }) => {

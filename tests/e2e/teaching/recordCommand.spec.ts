@@ -1,7 +1,7 @@
 // Runs `npm run record` itself, with the system's ffmpeg and eSpeak NG, and reads its files back.
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { expect, test } from '@playwright/test'
@@ -30,27 +30,29 @@ test('a narrated draft has its subtitles and chapters where its speech is', () =
   withDraftFolder(async (folder) => {
     const plan = join(folder, 'plan.json')
     writeFileSync(plan, JSON.stringify(PLAN))
-    const recorder = startRecorder([plan, '--voice', 'espeak-ng', '--seconds', '9', '--to', folder, ...DRAFT])
+    const recorder = startRecorder([plan, '--voice', 'espeak-ng', '--seconds', '20', '--to', folder, ...DRAFT])
     const [log, [code]] = await Promise.all([text(recorder.stderr), once(recorder, 'close')])
     expect(code, log).toBe(0)
 
     const base = join(folder, 'week-1-plan.en')
-    const subtitles = readCues(`${base}.vtt`).slice(0, 5)
-    expect(subtitles.map((cue) => cue.text)).toEqual([
+    const subtitles = readCues(`${base}.vtt`)
+    const lines = [
       'Week *1*',
+      'Saga',
+      'Splits a transaction',
       'Lost events',
       'Add 400 ms &lt;now&gt;',
-      'Breakers',
-      expect.stringMatching(/^Follow a call/),
-    ])
-    const starts = subtitles.map(({ startSeconds }) => startSeconds)
-    expect(readCues(`${base}.chapters.vtt`).map(({ startSeconds }) => startSeconds)).toEqual([0, starts[1], starts[3]])
+      'Circuit breaker',
+    ]
+    const starts = lines.map((line) => subtitles.find((cue) => cue.text?.startsWith(line))?.startSeconds ?? Number.NaN)
+    expect(starts).toEqual(starts.filter(Number.isFinite).sort((a, b) => a - b))
+    expect(readCues(`${base}.chapters.vtt`).map(({ startSeconds }) => startSeconds)).toEqual([0, starts[1], starts[5]])
     for (const [extension, codec] of Object.entries({ mp4: 'aac', webm: 'opus' })) {
       const video = `${base}.${extension}`
       const options = '-loglevel error -of json -count_frames -show_streams'.split(' ')
       expect(
         JSON.parse(execFileSync('ffprobe', [...options, video], { encoding: 'utf8' })).streams.slice(0, 2),
-      ).toMatchObject([{ width: 640, height: 360, nb_read_frames: '90' }, { codec_name: codec }])
+      ).toMatchObject([{ width: 640, height: 360, nb_read_frames: '200' }, { codec_name: codec }])
       const onsets = findOnsets(video)
       // A sound begins with up to 0.1 s of silence.
       for (const start of starts.slice(1))
@@ -59,6 +61,45 @@ test('a narrated draft has its subtitles and chapters where its speech is', () =
           `${onsets}`,
         ).toHaveLength(1)
     }
+  }))
+
+test('recordings of a script of version 1.4.0 make the film that they made then, with a note', () =>
+  withDraftFolder(async (folder) => {
+    const recordings = join(folder, 'recordings')
+    mkdirSync(recordings)
+    const tone = join(folder, 'tone.wav')
+    execFileSync('ffmpeg', ['-loglevel', 'error', '-f', 'lavfi', '-i', 'sine=duration=1', tone])
+    // This story's script had 40 lines.
+    for (let line = 1; line <= 40; line++) copyFileSync(tone, join(recordings, `${line}.wav`))
+    const recorder = startRecorder([
+      'consensus/how-raft-works',
+      '--voice',
+      recordings,
+      '--seconds',
+      '16',
+      '--to',
+      folder,
+      ...DRAFT,
+    ])
+    const [log, [code]] = await Promise.all([text(recorder.stderr), once(recorder, 'close')])
+    expect(code, log).toBe(0)
+
+    expect(log).toContain('--script now writes a fuller one')
+    expect(readCues(join(folder, 'consensus-how-raft-works.en.vtt'))).toEqual(
+      // As that version wrote them.
+      [
+        [0, 'Consensus (Raft)'],
+        [1.25, 'How does Raft work?'],
+        [2.5, 'Five servers have just started. Watch the ring around each one.'],
+        [6.5, 'Every server starts as a follower, with a random election timeout.'],
+        [7.8, 'The timeout of s1 is about to expire. Watch what it does.'],
+        [11.8, 's1 times out, becomes a candidate for term 1, and requests votes.'],
+        [13.1, 'Each server has one vote per term. A term must never have two leaders.'],
+        [13.716, 'What is the minimum number of votes that a candidate should need to win?'],
+        [14.4, 'Answer I: 2 votes'],
+        [15.65, 'Answer II: 3 votes'],
+      ].map(([startSeconds, line]) => ({ startSeconds, text: line })),
+    )
   }))
 
 test('an interrupted recorder says so, and leaves no file', () =>
