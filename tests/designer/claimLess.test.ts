@@ -8,6 +8,7 @@ import { writeDesign } from '../../src/designer/document/writeDesign.ts'
 import { findConnection } from '../../src/designer/editing/changes.ts'
 import type { Fault } from '../../src/search/weakPoints/faults.ts'
 import { findHeadroom } from '../../src/search/weakPoints/headroom.ts'
+import { judgeLongCase } from '../../src/search/weakPoints/longCases.ts'
 import { inCatalogueOrder } from '../../src/search/weakPoints/remedies/catalogue.ts'
 import { findRemedies } from '../../src/search/weakPoints/remedies/findRemedies.ts'
 import { harmsHealthySystem } from '../../src/search/weakPoints/remedies/sideEffects.ts'
@@ -22,7 +23,7 @@ import { edited, link } from './edits.ts'
 const read = (name: string): object => JSON.parse(readFileSync(new URL(`${name}.json`, import.meta.url), 'utf8'))
 const slow = (component: string): Fault => ({ component, kind: 'slow' })
 const cellOf = async (table: Table, fault: Fault | null) =>
-  formatCell(table.design, await judgeCase(table, fault), 'en')
+  formatCell(table.design, await judgeLongCase(table, fault), 'en')
 const offerOf = async (table: Table, fault: Fault, id: string) =>
   inCatalogueOrder(await findRemedies(table, fault)).find((one) => one.id === id)
 

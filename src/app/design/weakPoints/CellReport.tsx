@@ -27,11 +27,11 @@ export function CellReport({ design, pattern, cell, result }: Props) {
   const { verdicts, collapse, sameWithoutFault, tooFewRequests, limit } = result
   const shown = shownViolations(result)
   const isUntested = !limit && shown.length === 0 && untestedIds(result).length > tooFewRequests.length
+  // A tick from the short run would contradict the longer one that is played.
+  const hasMiss = shown.length > 0 || Boolean(result.pileUp?.miss)
   const objectives = pattern.claims.flatMap(({ id, title }) => {
     const verdict = verdicts[id]
-    return verdict && !sameWithoutFault.includes(id) && !(shown.length > 0 && verdict === 'held')
-      ? [{ id, title, verdict }]
-      : []
+    return verdict && !sameWithoutFault.includes(id) && !(hasMiss && verdict === 'held') ? [{ id, title, verdict }] : []
   })
   const outages = shownOutages(result).map((outage) => <p key={outage.text.en}>{text(outage.text)}</p>)
   const warnings = shownWarnings(result).map((warning) => (
