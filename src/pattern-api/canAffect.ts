@@ -5,14 +5,7 @@ import type { Role } from './role.ts'
 
 /** Why a fault is not offered for a role. */
 export type Immunity =
-  | 'neverCalled'
-  | 'noErrors'
-  | 'noWork'
-  | 'noTimeOfDay'
-  | 'noClock'
-  | 'noDisk'
-  | 'keepsDisk'
-  | 'quickDisk'
+  'neverCalled' | 'noErrors' | 'noWork' | 'noTimeOfDay' | 'noClock' | 'noDisk' | 'keepsDisk' | 'quickDisk'
 
 /**
  * A challenge leaves out only the faults that change nothing, since its solution may need a slight one. The lab also

@@ -73,8 +73,7 @@ export function lastAddedTime(before: Run, after: Run): number | undefined {
 }
 
 export type EditValidation =
-  | { readonly run: Run; readonly dropped: readonly Intervention[] }
-  | { readonly problems: readonly RunProblem[] }
+  { readonly run: Run; readonly dropped: readonly Intervention[] } | { readonly problems: readonly RunProblem[] }
 
 /**
  * Validates an edited run. Interventions that the edit did not touch but made invalid are dropped, for example because

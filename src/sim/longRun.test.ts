@@ -41,9 +41,7 @@ describe('a simulation that discards its trace', () => {
       const { start, trace } = simulation
       expect(start).toBeLessThanOrEqual(id)
       expect(trace.slice(id - start)).toEqual(fullTrace.slice(id, start + trace.length))
-      expect(start + trace.length - id).toBeGreaterThanOrEqual(
-        500 > fullTrace.length - id ? fullTrace.length - id : 500,
-      )
+      expect(start + trace.length - id).toBeGreaterThanOrEqual(Math.min(500, fullTrace.length - id))
       expect([simulation.furthestUs, simulation.ended]).toEqual([UNTIL_US, true])
       simulation.discardTrace()
     }

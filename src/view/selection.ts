@@ -2,8 +2,7 @@
 
 /** A node or a link. A link's `a` and `b` are in the same order as in the topology. */
 export type TopologyPart =
-  | { readonly kind: 'node'; readonly id: string }
-  | { readonly kind: 'link'; readonly a: string; readonly b: string }
+  { readonly kind: 'node'; readonly id: string } | { readonly kind: 'link'; readonly a: string; readonly b: string }
 
 export type Selection = TopologyPart | { readonly kind: 'message'; readonly id: number }
 

@@ -18,8 +18,7 @@ export interface Options {
 }
 
 type BenchFile =
-  | { readonly bench: Bench }
-  | { readonly measure: (options: Options) => Promise<BenchResult | readonly BenchResult[]> }
+  { readonly bench: Bench } | { readonly measure: (options: Options) => Promise<BenchResult | readonly BenchResult[]> }
 
 const { positionals: filters, values: options } = parseArgs({
   allowPositionals: true,

@@ -3,9 +3,9 @@
 // updates a node that has left the page, or throws when it removes that node or inserts before it (facebook/react#11538).
 // Biome cannot do this check, which needs types.
 import { join, relative } from 'node:path'
-import type { Expression, JsxChild, Node, SourceFile } from 'typescript/unstable/ast'
-import * as is from 'typescript/unstable/ast/is'
-import { API, type Checker, type Type, TypeFlags } from 'typescript/unstable/sync'
+import type { Expression, JsxChild, Node, SourceFile } from 'typescript/ast'
+import * as is from 'typescript/ast/is'
+import { API, type Checker, type Type, TypeFlags } from 'typescript/sync'
 
 /** A translator leaves their content alone. */
 const UNTRANSLATED = ['text', 'tspan', 'title', 'option', 'textarea', 'code']
@@ -19,9 +19,9 @@ export function findBareTexts(root: string, config: string, files: RegExp): stri
   const api = new API({ cwd: root })
   try {
     const path = join(root, config)
-    const project = api.updateSnapshot({ openProjects: [path] }).getProject(path)
+    const project = api.createSnapshot({ openProjects: [path] }).getConfiguredProject(path)
     if (!project) throw new Error(`${config} did not open.`)
-    return project.rootFiles
+    return project.parsedCommandLine.fileNames
       .filter((file) => files.test(file))
       .flatMap((file) => {
         const source = project.program.getSourceFile(file) as SourceFile

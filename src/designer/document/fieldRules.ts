@@ -10,9 +10,7 @@ export interface NumberRule {
 }
 
 type FieldRule =
-  | NumberRule
-  | { readonly type: 'switch' }
-  | { readonly type: 'choice'; readonly options: readonly string[] }
+  NumberRule | { readonly type: 'switch' } | { readonly type: 'choice'; readonly options: readonly string[] }
 
 export function ruleOf(field: unknown): FieldRule {
   if (field instanceof z.ZodDefault || field instanceof z.ZodOptional) return ruleOf(field.unwrap())

@@ -15,12 +15,7 @@ import { type Commands, commandsFold, crashesDuring, type OrchestratorTrace, sag
  * - `stepRecovery`, `compensationRecovery`: the orchestrator has restarted.
  */
 type Reason =
-  | 'nextStep'
-  | 'nextCompensation'
-  | 'stepRetry'
-  | 'compensationRetry'
-  | 'stepRecovery'
-  | 'compensationRecovery'
+  'nextStep' | 'nextCompensation' | 'stepRetry' | 'compensationRetry' | 'stepRecovery' | 'compensationRecovery'
 
 type MessageType = OrchestratorTrace['message']['type']
 type ByType<Value> = { readonly [Type in MessageType]?: Value }

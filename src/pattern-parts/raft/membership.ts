@@ -19,11 +19,7 @@ type MemberRequest = Signal<'memberRequest', { readonly node: string; readonly a
 type Removal = Received<Removed> | Signal<'removed'>
 
 export type MembershipEvent =
-  | Signal<'join'>
-  | MembershipTimer
-  | MemberRequest
-  | Received<AddServer | RemoveServer>
-  | Removal
+  Signal<'join'> | MembershipTimer | MemberRequest | Received<AddServer | RemoveServer> | Removal
 
 type Result = HandlerResult<Server>
 

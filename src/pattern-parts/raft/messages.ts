@@ -90,13 +90,7 @@ export type PreVoteResponse = Omit<RequestVoteResponse, 'type'> & { readonly typ
 
 /** Every message that carries a term. */
 export type RaftMessage<Append = BareAppendEntries> =
-  | RequestVote
-  | RequestVoteResponse
-  | Append
-  | AppendEntriesResponse
-  | InstallSnapshot
-  | PreVote
-  | PreVoteResponse
+  RequestVote | RequestVoteResponse | Append | AppendEntriesResponse | InstallSnapshot | PreVote | PreVoteResponse
 
 /** Every message that a `Server` sends. */
 export type ServerMessage = RaftMessage<AppendEntries> | AddServer | RemoveServer | Removed | CommandResponse | Redirect

@@ -72,11 +72,7 @@ import type { Server, Voter } from './state.ts'
 import type { VoterTimer } from './trace.ts'
 
 type RaftEvent =
-  | Received<RaftMessage | Request>
-  | MembershipEvent
-  | Signal<'startElection'>
-  | VoterTimer
-  | Signal<'heartbeat'>
+  Received<RaftMessage | Request> | MembershipEvent | Signal<'startElection'> | VoterTimer | Signal<'heartbeat'>
 
 interface RaftOptions<Node extends Voter, S extends Settings> {
   start(input: NodeInput<S>): Node

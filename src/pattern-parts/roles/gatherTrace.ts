@@ -20,10 +20,7 @@ export type Gathered<Combined = unknown> = Combined & { readonly parts: number; 
 export type GathererReply<Combined = unknown> = Call<'response', { readonly value: Gathered<Combined> }> | Failure
 
 export type GatherMessage<Value = Json, Combined = unknown> =
-  | Call<'request'>
-  | PartRequest
-  | PartResult<Value>
-  | GathererReply<Combined>
+  Call<'request'> | PartRequest | PartResult<Value> | GathererReply<Combined>
 
 /** `deadline` is about a call. `patience` is the hedge timer, and is about a round. */
 export type GathererTimer = TimerFired<'deadline'> | TimerFired<'patience'>

@@ -32,13 +32,7 @@ interface Facts {
 }
 
 type MistakeId =
-  | 'allowsGap'
-  | 'overwrites'
-  | 'neverTruncates'
-  | 'indexOnly'
-  | 'alwaysTruncates'
-  | 'ignoresTerm'
-  | 'appendsAll'
+  'allowsGap' | 'overwrites' | 'neverTruncates' | 'indexOnly' | 'alwaysTruncates' | 'ignoresTerm' | 'appendsAll'
 
 const ROUNDS = 5
 

@@ -3,15 +3,7 @@
 import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import {
-  API,
-  type Checker,
-  ObjectFlags,
-  SignatureKind,
-  SymbolFlags,
-  type Type,
-  TypeFlags,
-} from 'typescript/unstable/sync'
+import { API, type Checker, ObjectFlags, SignatureKind, SymbolFlags, type Type, TypeFlags } from 'typescript/sync'
 
 /**
  * An export's name, followed by steps: `.field`, `()` for a result, `[]` for an item, `<crash>` for one member of a
@@ -41,7 +33,7 @@ export function readPackageTypes<Result>(root: string, read: (types: PackageType
   writeFileSync(config, JSON.stringify({ extends: join(root, 'tsconfig.base.json'), files: [entry] }))
   const api = new API({ cwd: root })
   try {
-    const project = api.updateSnapshot({ openProjects: [config] }).getProject(config)
+    const project = api.createSnapshot({ openProjects: [config] }).getConfiguredProject(config)
     const file = project?.program.getSourceFile(entry)
     const module = file && project?.checker.getSymbolAtLocation(file)
     if (!project || !module) throw new Error(`${entry} was not emitted.`)

@@ -71,8 +71,7 @@ const SHAPES: Readonly<Record<Visit['result'], Token['shape']>> = {
 
 /** `distance` is the share of the lane between the request and the ATM. */
 type Whereabouts =
-  | { readonly is: 'coming' | 'leaving'; readonly distance: number }
-  | { readonly is: 'waiting' | 'done' }
+  { readonly is: 'coming' | 'leaving'; readonly distance: number } | { readonly is: 'waiting' | 'done' }
 
 function whereaboutsOf({ invoked, ended }: Visit, { t, pace, isPlaying, reducesMotion }: Moment): Whereabouts {
   if (!isPlaying || reducesMotion) return { is: ended === undefined ? 'waiting' : 'done' }

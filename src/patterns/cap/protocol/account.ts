@@ -29,8 +29,7 @@ export type BalanceChange = {
 
 /** `amount` is in €. */
 export type AccountOperation =
-  | { readonly type: 'withdraw' | 'deposit'; readonly amount?: number }
-  | { readonly type: 'balance' }
+  { readonly type: 'withdraw' | 'deposit'; readonly amount?: number } | { readonly type: 'balance' }
 
 /** The amount (€) that an operation adds to the balance if it is accepted. */
 export function changeOf(operation: AccountOperation): number {

@@ -18,8 +18,7 @@ export type ClientReply = Page | Call<'done', { readonly value: Pick<State, 'at'
 
 /** Without event sourcing, `row` replaces the stored one. */
 export type StoreRequest =
-  | Call<'load', { readonly upTo?: number }>
-  | Call<'append', { readonly event: Event; readonly row?: State }>
+  Call<'load', { readonly upTo?: number }> | Call<'append', { readonly event: Event; readonly row?: State }>
 export type StoreReply =
   | Call<'stream', { readonly base: State; readonly events: readonly Event[] }>
   | Call<'appended', { readonly at: number }>

@@ -32,10 +32,7 @@ export const rankedFields = shownFields(({ leader, accepted }: Pick<RankedContex
 type Result = HandlerResult<RankedContext>
 
 export type RankedEvent =
-  | Received<Heartbeat | Request>
-  | Signal<'startElection'>
-  | Signal<'electionTimeout'>
-  | Signal<'heartbeat'>
+  Received<Heartbeat | Request> | Signal<'startElection'> | Signal<'electionTimeout'> | Signal<'heartbeat'>
 
 export function initialContext({ id, settings }: NodeInput<ElectionSettings>, peers: readonly string[]): RankedContext {
   return { id, peers, timing: timingOf(settings), leader: null, accepted: 0 }

@@ -21,8 +21,7 @@ type Message = Request | Reply | Check | CheckReply | Call<'query'> | QueryReply
 
 /** `silence` is the standby's failover timer. */
 export type BalancerTimer =
-  | TimerFired<'callTimeout'>
-  | Signal<'checkInterval' | 'checkTimeout' | 'advertise' | 'silence'>
+  TimerFired<'callTimeout'> | Signal<'checkInterval' | 'checkTimeout' | 'advertise' | 'silence'>
 export type QueryTimer = TimerFired<'queryTimeout'>
 type Timer = BalancerTimer | QueryTimer | ClientTimer | ServerTimer
 

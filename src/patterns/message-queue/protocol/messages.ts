@@ -24,5 +24,4 @@ export type QueueMessage = Delivery | EmptyResponse | Call<'sent' | 'full'>
 export type ReceiptAction = 'delete' | 'release' | 'extend'
 
 export type ConsumerMessage =
-  | { readonly type: 'receive'; readonly request: number }
-  | (Receipt & { readonly type: ReceiptAction })
+  { readonly type: 'receive'; readonly request: number } | (Receipt & { readonly type: ReceiptAction })

@@ -196,9 +196,4 @@ export type WriteAck = { readonly type: 'WRITE_ACK'; readonly batch: number; rea
 export type ToBroker = Produce | Fetch | FetchResponse | Metadata | LeaderAndIsr
 export type ToController = Heartbeat | AlterPartition | JoinGroup | LeaveGroup | OffsetCommit
 export type ToConsumer =
-  | FetchResponse
-  | MetadataResponse
-  | HeartbeatResponse
-  | Assignment
-  | OffsetCommitResponse
-  | WriteAck
+  FetchResponse | MetadataResponse | HeartbeatResponse | Assignment | OffsetCommitResponse | WriteAck

@@ -26,18 +26,7 @@ export type Unlock = Call<'unlock', { readonly by: string }>
 type Unlocked = Call<'unlocked', { readonly isFree: boolean }>
 
 type Message =
-  | Put
-  | Stored
-  | Delivery
-  | Next
-  | Bye
-  | Open
-  | OrderState
-  | Save
-  | Saved
-  | Unlock
-  | Unlocked
-  | Call<'error'>
+  Put | Stored | Delivery | Next | Bye | Open | OrderState | Save | Saved | Unlock | Unlocked | Call<'error'>
 
 export type QueueTimer = TimerFired<'visibility'>
 export type WorkerTimer = Signal<'worked'> | Signal<'again'>

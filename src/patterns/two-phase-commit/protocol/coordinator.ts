@@ -272,9 +272,7 @@ function respondWithDecision(context: CoordinatorContext, { message, from }: Rec
 }
 
 type CoordinatorEvent =
-  | Received<Request | VoteCommit | VoteAbort | Ack | DecisionRequest>
-  | Timeout<'voteTimeout'>
-  | Timeout<'ackTimeout'>
+  Received<Request | VoteCommit | VoteAbort | Ack | DecisionRequest> | Timeout<'voteTimeout'> | Timeout<'ackTimeout'>
 
 /** Returns the oldest unfinished transaction, if the event concerns it. */
 function oldestFor({ open: [oldest] }: CoordinatorContext, event: CoordinatorEvent) {

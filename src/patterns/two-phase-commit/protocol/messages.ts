@@ -37,8 +37,7 @@ export type Prepare = {
 export type VoteCommit = { readonly type: 'VOTE_COMMIT'; readonly tx: number }
 export type VoteAbort = { readonly type: 'VOTE_ABORT'; readonly tx: number; readonly why: AbortReason }
 export type Decision =
-  | { readonly type: 'GLOBAL_COMMIT'; readonly tx: number }
-  | { readonly type: 'GLOBAL_ABORT'; readonly tx: number }
+  { readonly type: 'GLOBAL_COMMIT'; readonly tx: number } | { readonly type: 'GLOBAL_ABORT'; readonly tx: number }
 export type Ack = { readonly type: 'ACK'; readonly tx: number }
 export type DecisionRequest = { readonly type: 'DECISION_REQUEST'; readonly tx: number }
 

@@ -11,8 +11,7 @@ import { findNearestWord } from './nearestWord.ts'
 import { reword } from './reword.ts'
 
 export type ParseResult =
-  | { readonly ok: true; readonly intervention: Intervention }
-  | { readonly ok: false; readonly problem: ParseProblem }
+  { readonly ok: true; readonly intervention: Intervention } | { readonly ok: false; readonly problem: ParseProblem }
 
 /** A script's valid interventions in order, and the problems in its other lines. `line` counts from 0. */
 export interface Script {

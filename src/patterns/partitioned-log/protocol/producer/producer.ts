@@ -47,10 +47,7 @@ interface ProducerContext {
 }
 
 type ProducerEvent =
-  | Invoked<SendOperation>
-  | Received<ProduceAck | MetadataResponse>
-  | Signal<'retry'>
-  | Signal<'refreshMetadata'>
+  Invoked<SendOperation> | Received<ProduceAck | MetadataResponse> | Signal<'retry'> | Signal<'refreshMetadata'>
 type Result = HandlerResult<ProducerContext>
 
 function startProducer({ nodes, settings, boot }: NodeInput<LogSettings>): ProducerContext {
