@@ -6,15 +6,18 @@ import { loadPattern as loadAppPattern } from '../patterns/loadPattern.ts'
 import type { Settings } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 
+// biome-ignore lint/suspicious/noExplicitAny: these types are gone, and `unknown` would reject a rule of 1.2.0 that reads its argument
+type FormerType = any
+
 interface ImpactRules extends StatusRules {
   /** @deprecated No pattern has it since 1.3.0. Read the `impact` that `why` returns. */
-  countsRequest?(request: unknown): boolean
+  countsRequest?(request: FormerType): boolean
   /** @deprecated No pattern has it since 1.3.0. Read the `impact` that `why` returns. */
-  readonly groups?: { keyOf(request: unknown): string | undefined; name(keys: readonly string[]): LocalizedText }
+  readonly groups?: { keyOf(request: FormerType): string | undefined; name(keys: readonly string[]): LocalizedText }
   /** @deprecated No pattern has it since 1.3.0. Read the `impact` that `why` returns. */
-  work?(runs: unknown): Finding | undefined
+  work?(runs: FormerType): Finding | undefined
   /** @deprecated No pattern has it since 1.3.0. Read the `impact` that `why` returns. */
-  why?(facts: unknown): LocalizedText | undefined
+  why?(facts: FormerType): LocalizedText | undefined
 }
 
 interface Finding {

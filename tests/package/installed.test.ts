@@ -123,8 +123,24 @@ test('the example in docs/library.md runs and type-checks', () => {
   )
 
   expect(run('node', ['user/example.mjs'])).toEqual({ status: 0, out: `${expectedLines.join('\n')}\n`, err: '' })
-  const options = '--noEmit --strict --module nodenext --target es2023 --lib es2023,dom --types'.split(' ')
-  const compiler = join(root, 'node_modules/typescript/bin/tsc')
-  // The empty argument is the value of `--types`, so that no global type packages are loaded.
-  expect(run('node', [compiler, ...options, '', 'user/example.mts'])).toEqual({ status: 0, out: '', err: '' })
+  expect(checkTypes('user/example.mts')).toEqual({ status: 0, out: '', err: '' })
 })
+
+test('a program of 1.2.0 that writes a pattern’s impact rules still type-checks', () => {
+  const program = `import type { Pattern } from '${manifest.name}'
+    type Rules = ReturnType<NonNullable<Pattern['impact']>>
+    export const rules: Partial<Rules> = {
+      countsRequest: (request) => request.client === 'c1',
+      groups: { keyOf: (request) => request.client, name: (keys) => ({ en: keys.join(), fr: keys.join() }) },
+      work: ({ run }) => ({ kind: 'behind', what: { en: 'it lags', fr: 'il est en retard' }, size: run.requests.length }),
+      why: ({ causes }) => (causes.length > 0 ? { en: 'A fault.', fr: 'Une panne.' } : undefined),
+    }`
+  writeFileSync(join(folder, 'rules.mts'), program)
+  expect(checkTypes('rules.mts')).toEqual({ status: 0, out: '', err: '' })
+})
+
+function checkTypes(file: string) {
+  const options = '--noEmit --strict --module nodenext --target es2023 --lib es2023,dom --types'.split(' ')
+  // The empty argument is the value of `--types`, so that no global type packages are loaded.
+  return run('node', [join(root, 'node_modules/typescript/bin/tsc'), ...options, '', file])
+}
