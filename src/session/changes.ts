@@ -5,7 +5,7 @@ import { twinOf } from '../runs/comparison.ts'
 import { isSameUpToEnd } from '../runs/situationOf.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import { groupDiskLosses, type LineGroup } from '../sim/interventions/diskLoss.ts'
-import type { ParameterValue, Run } from '../sim/run.ts'
+import type { ParameterValue, Run, Settings } from '../sim/run.ts'
 import { type Edit, newInterventions, setParameter, setVariant } from './edits.ts'
 
 export type Change = { readonly revert: Edit } & (
@@ -28,16 +28,19 @@ export function listChanges(opened: Run, run: Run, pattern: Pattern): Change[] {
   return changes.map((change) => ({ ...change, revert: restoringLength(change.revert) }))
 }
 
+/** The settings that the user started from. What a change of variant does to them is not a change of its own. */
+export function originalSettingsOf(opened: Run, { variant }: Run, pattern: Pattern): Settings {
+  return resolveSettings(pattern, variant, setVariant(pattern, variant)(opened).parameters)
+}
+
 function listSettings(opened: Run, run: Run, pattern: Pattern): Change[] {
-  const settingsOf = ({ variant, parameters }: Run) => resolveSettings(pattern, variant, parameters)
-  // What a change of variant does to the parameters is not a change of its own.
-  const original = settingsOf(setVariant(pattern, run.variant)(opened))
+  const original = originalSettingsOf(opened, run, pattern)
   const restoreVariant: Edit = (current) => {
     const { parameters } = twinOf(current, { variant: opened.variant, parameters: {} }, pattern)
     return { ...current, variant: opened.variant, parameters: { ...opened.parameters, ...parameters } }
   }
   const changes: Change[] = run.variant === opened.variant ? [] : [{ kind: 'variant', revert: restoreVariant }]
-  for (const [id, value] of Object.entries(settingsOf(run))) {
+  for (const [id, value] of Object.entries(resolveSettings(pattern, run.variant, run.parameters))) {
     const before = original[id]
     if (before !== undefined && before !== value)
       changes.push({ kind: 'parameter', id, value, revert: setParameter(pattern, id, before) })

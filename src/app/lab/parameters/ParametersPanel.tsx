@@ -4,7 +4,7 @@ import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../../pattern-api/parameter.ts'
 import { resolveSettings } from '../../../pattern-api/settings.ts'
 import { flipParameter } from '../../../runs/comparison.ts'
-import { setVariant } from '../../../session/edits.ts'
+import { originalSettingsOf } from '../../../session/changes.ts'
 import { openedRunOf } from '../../../session/origin.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
@@ -79,7 +79,7 @@ export function ParameterRows({ parameters, pattern, run, isBrief }: ParameterRo
   const warnings = useSettingsWarnings()
   const latest = useLatestSetting()
   const opened = useSession(({ origin, past }) => (origin?.isEdited === false ? run : openedRunOf(run, past)))
-  const original = resolveSettings(pattern, run.variant, setVariant(pattern, run.variant)(opened).parameters)
+  const original = originalSettingsOf(opened, run, pattern)
   const defaults = resolveSettings(pattern, run.variant, {})
   return parameters.map((parameter) => (
     <ParameterRow
