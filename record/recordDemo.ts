@@ -65,16 +65,16 @@ const LAB_LINK =
 const QUESTION_LINK = '#/circuit-breaker?story=when-a-service-fails&step=counting-errors'
 
 const ATTEMPT = 'https://example.edu/#/leader-election?challenge=two-leaders&do='
-/** An invented class. */
+/** Three sample answers. */
 const ANSWERS: LocalizedText = {
   en: `Name;Link;Explanation
-Ada King;${ATTEMPT}partition+n1,n2+%7C+n3,n4,n5+at+2s;Each side of the partition elects its own leader.
-Ben Okoro;${ATTEMPT}cut+n4--n5+from+2s+to+2.1s;The leader’s heartbeats no longer reach n4.
-Chloe Tan;${ATTEMPT}cut+n5->*+from+3s;The others think that n5 has crashed, and replace it.`,
+Example 1;${ATTEMPT}partition+n1,n2+%7C+n3,n4,n5+at+2s;Each side of the partition elects its own leader.
+Example 2;${ATTEMPT}cut+n4--n5+from+2s+to+2.1s;The leader’s heartbeats no longer reach n4.
+Example 3;${ATTEMPT}cut+n5->*+from+3s;The others think that n5 has crashed, and replace it.`,
   fr: `Nom;Lien;Explication
-Alice Roux;${ATTEMPT}partition+n1,n2+%7C+n3,n4,n5+at+2s;Chaque côté de la partition élit son propre leader.
-Bilal Haddad;${ATTEMPT}cut+n4--n5+from+2s+to+2.1s;Les heartbeats du leader ne parviennent plus à n4.
-Chloé Tran;${ATTEMPT}cut+n5->*+from+3s;Les autres croient que n5 a planté, et le remplacent.`,
+Exemple 1;${ATTEMPT}partition+n1,n2+%7C+n3,n4,n5+at+2s;Chaque côté de la partition élit son propre leader.
+Exemple 2;${ATTEMPT}cut+n4--n5+from+2s+to+2.1s;Les heartbeats du leader ne parviennent plus à n4.
+Exemple 3;${ATTEMPT}cut+n5->*+from+3s;Les autres croient que n5 a planté, et le remplacent.`,
 }
 
 /** The desktop layout, scaled down to the width of a README. */
@@ -203,7 +203,7 @@ async function markClass(page: Page, language: Language): Promise<void> {
 
 async function findWeakPoints(page: Page): Promise<void> {
   // The table and its first remedy need this height.
-  await page.setViewportSize({ ...PAGE_OPTIONS.viewport, height: 900 })
+  await page.setViewportSize({ ...PAGE_OPTIONS.viewport, height: 940 })
   await page.getByRole('button', { name: 'Small shop' }).click()
   await page.getByRole('tab', { name: 'Weak points' }).click()
   page.setDefaultTimeout(SEARCH_TIMEOUT_MS)

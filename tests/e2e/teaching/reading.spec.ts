@@ -9,5 +9,5 @@ test('the start page opens the teachers’ guide, which scrolls by keyboard', as
   await expect(page.getByRole('dialog')).toContainText('faultline verify reponses.csv')
   await page.keyboard.press('Tab')
   await page.keyboard.press('End')
-  await expect(page.getByRole('heading', { name: 'Ce que prouve un lien' })).toBeInViewport()
+  await expect(page.getByRole('heading', { name: 'Exécutions longues' })).toBeInViewport()
 })
