@@ -7,14 +7,14 @@ import { printTime } from '../../sim/interventions/syntax/print.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { formatClockSeconds } from '../../text/durations.ts'
 import type { Language } from '../../text/localizedText.ts'
-import { joinSentences, toSentence } from '../../text/sentences.ts'
+import { joinPhrases, joinSentences, toSentence } from '../../text/sentences.ts'
 import { emptyZonesOf, FAULT_FROM_US, SLOWDOWN } from './faults.ts'
 import { type Finding, findingsOf, type Outcome, shownViolations, shownWarnings, withWarnings } from './findings.ts'
 import { byImportance, isSameRow, layOut, type Row, rank } from './ranking.ts'
 import { inCatalogueOrder, nameRemedies } from './remedies/catalogue.ts'
 import { weakPointsTexts } from './reportTexts.ts'
-import { isRate } from './severity.ts'
-import { describeEmptyZone, describeHarm, nameStandby } from './tableTexts.ts'
+import { countsRoute, isRate } from './severity.ts'
+import { describeEmptyZone, describeHarm, nameRequests, nameStandby } from './tableTexts.ts'
 import {
   type Case,
   causedViolations,
@@ -118,7 +118,24 @@ export function failuresOf({
 /** The run that a case's cell describes. */
 export const replayOf = ({ pileUp, link }: Case): string => pileUp?.link ?? link
 
-type Offers = Record<'remedies' | 'mitigations', readonly Pick<Remedy, 'id' | 'helps'>[]>
+type Offers = Record<'remedies' | 'mitigations', readonly Pick<Remedy, 'id' | 'helps' | 'routes'>[]>
+
+/** Lists the remedies of a finding. Those that help other routes than its own come last, with the names of those routes. */
+function describeHelp(design: Design, finding: Finding, offers: Offers['remedies'], language: Language): string {
+  const { severity } = finding.violation
+  const own = finding.outage ?? severity.requests
+  const othersOf = ({ routes }: Pick<Remedy, 'routes'>) =>
+    !isRate(severity) || routes.length === 0 || routes.some((route) => countsRoute(own, route))
+      ? ''
+      : nameComponents(joinPhrases(routes.map((route) => nameRequests(design, route))), design)[language]
+  const texts = weakPointsTexts[language]
+  const sentences = [...new Set(offers.map(othersOf))].sort().map((requests) => {
+    const ids = offers.filter((offer) => othersOf(offer) === requests).map(({ id }) => id)
+    const remedies = nameRemedies(ids, language)
+    return requests ? texts.helpsOthers(requests, remedies) : texts.helps(remedies)
+  })
+  return sentences.join(' ')
+}
 
 /** Sums up a case in a line. Each harm is followed by the names of its own remedies. */
 export function describeBriefly(
@@ -133,14 +150,14 @@ export function describeBriefly(
     // The worst route stands for all the missed requests, except those of a bystander.
     const isShared = isRate(violation.severity) && !tried.bystander
     const violations = isShared ? tried.violations.filter((one) => isRate(one.severity)) : [violation]
-    const ids = inCatalogueOrder(tried)
-      .filter(({ helps }) => violations.some((one) => helps.includes(one.objective)))
-      .map(({ id }) => id)
+    const offers = inCatalogueOrder(tried).filter(({ helps }) =>
+      violations.some((one) => helps.includes(one.objective)),
+    )
     const isLast = finding === findings.findLast((other) => other.violation === violation)
     const parts = [
       toSentence(describeHarm(design, finding).long)[language],
       finding === findings.at(-1) && tried.collapse && texts.staysDown,
-      isLast && ids.length > 0 && texts.helps(nameRemedies(ids, language)),
+      isLast && describeHelp(design, finding, offers, language),
     ]
     return parts.filter(Boolean).join(' ')
   }

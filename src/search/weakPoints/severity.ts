@@ -16,8 +16,10 @@ export function isMinor({ requests, value }: Severity): boolean {
   return requests !== undefined && requests.missed < MISSES_MIN && value >= MINOR_PERCENT
 }
 
+type Route = Pick<Outage, 'client' | 'route'>
+
 /** A target that names no client, or no route, counts all of them. */
-export function countsRoute(target: Partial<Pick<Outage, 'client' | 'route'>> | undefined, outage: Outage): boolean {
+export function countsRoute(target: Partial<Route> | undefined, outage: Route): boolean {
   const { client = outage.client, route = outage.route } = target ?? {}
   return client === outage.client && route === outage.route
 }

@@ -211,6 +211,8 @@ export interface Remedy {
   /** What it gained and what it cost, under the fault. */
   readonly effect: LocalizedText
   readonly successPercent: number
+  /** The routes on which clearly fewer requests fail or are late. */
+  readonly routes: readonly Pick<Outage, 'client' | 'route'>[]
   /** The violated objectives that hold with this remedy. It breaks no other, with or without the fault. */
   readonly fixes: readonly string[]
   /** Those, and the violated objectives that it only brings closer. */

@@ -149,7 +149,7 @@ function longestJobMs(symptom: Symptom, queue: string): number {
 }
 
 /** The queue of a `backlog` objective whose deliveries the faulty component can interrupt. */
-export function interruptedQueue(design: Design, objective: Objective, faulty: Server): (Server & Queue) | undefined {
+function interruptedQueue(design: Design, objective: Objective, faulty: Server): (Server & Queue) | undefined {
   const needsFaulty = (worker: string) => worker === faulty.id || reaches(design, worker, faulty.id, 'calls')
   return serversOf(design)
     .filter((server) => server.kind === 'queue')

@@ -9,6 +9,7 @@ import { type Losses, lostPercent, MISSES_MIN } from '../outage.ts'
 import { countsRoute, isAboutData } from '../severity.ts'
 import { describeOutage, nameRequests } from '../tableTexts.ts'
 import { CLEAR_POINTS } from '../violations.ts'
+import type { Remedy } from '../weakPoints.ts'
 import * as texts from './remedyTexts.ts'
 
 const DATA_KINDS: readonly Objective['kind'][] = ['no-lost-write', 'no-lost-message', 'no-duplicate-write']
@@ -61,6 +62,12 @@ export function lostPercentOf(design: Design, id: string, { routes }: Losses): n
 /** True if a share of missed requests halves, or falls by more than chance. */
 export const fallsClearly = (from: number, to: number): boolean =>
   to < from && (to <= from / 2 || to < from - CLEAR_POINTS)
+
+export function helpedRoutes(before: Losses, after: Losses): Remedy['routes'] {
+  return after.routes
+    .filter((now, index) => fallsClearly(lostPercent(before.routes[index] ?? now), lostPercent(now)))
+    .map(({ client, route }) => ({ client, route }))
+}
 
 /**
  * Gives the figures of each route that it helps, and of each that gets clearly worse. One figure for all the requests is

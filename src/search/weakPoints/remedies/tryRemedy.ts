@@ -29,6 +29,7 @@ import {
   dataObjectivesOf,
   describeLosses,
   fallsClearly,
+  helpedRoutes,
   lostPercentOf,
 } from './tradeOffs.ts'
 
@@ -170,6 +171,7 @@ export async function tryRemedy(
     changes,
     effect,
     successPercent,
+    routes: helpedRoutes(before.losses, losses),
     fixes,
     helps: violated.filter((objective) => eased.includes(objective)),
     run: { ...run, until },
