@@ -8,7 +8,7 @@ import type { Language } from '../src/text/localizedText.ts'
 import type { Camera } from './camera.ts'
 import { splitLeadIn } from './leadIn.ts'
 import type { Narrator } from './narrator.ts'
-import { coverHeadline, hideAnswers } from './overlays.ts'
+import { coverHeadline, hideAnswers, labelReplay } from './overlays.ts'
 import type { Line, StepScript } from './storyScript.ts'
 import { FADE_MS, MIN_LEAD_IN_MS, planReplays } from './timing.ts'
 
@@ -30,7 +30,7 @@ type Action = readonly [atSeconds: number, act: () => Promise<void> | void]
 
 /** Ends once the step's question, if it has one, has been read out. */
 export async function explainStep(stage: Stage, step: StepScript): Promise<void> {
-  const { page, camera, narrator } = stage
+  const { page, camera, narrator, lang } = stage
   const { speech, explanation, question } = step
   // Without a verdict to give first, the projector shows the question as soon as the step has played.
   await hideAnswers(page, explanation.length === 0)
@@ -51,9 +51,14 @@ export async function explainStep(stage: Stage, step: StepScript): Promise<void>
     actions.push([await say(asks), showQuestion])
     for (const answer of answers) await say(answer)
   }
+  const replaySeconds = REWIND_S + playSeconds
   if (step.span.to > step.span.from)
-    for (const delay of planReplays(narrator.doneSeconds() - startSeconds, REWIND_S + playSeconds))
-      actions.push([startSeconds + delay, () => page.keyboard.press('r')])
+    for (const delay of planReplays(narrator.doneSeconds() - startSeconds, replaySeconds))
+      actions.push(
+        [startSeconds + delay, () => labelReplay(page, lang, true)],
+        [startSeconds + delay, () => page.keyboard.press('r')],
+        [startSeconds + delay + replaySeconds, () => labelReplay(page, lang, false)],
+      )
   for (const [atSeconds, act] of actions.sort(([a], [b]) => a - b)) {
     await camera.rollUntil(atSeconds)
     await act()

@@ -105,7 +105,7 @@ test.describe('a video', () => {
     const sounds = new Map(
       script.lines.map((line) => [line, new Int16Array(SAMPLE_RATE * (line === first.speech ? 12 : 1))]),
     )
-    const frames: (ReturnType<typeof readScreen> & { jpeg: Buffer; room: string })[] = []
+    const frames: (ReturnType<typeof readScreen> & { jpeg: Buffer; room: string; label: string; playheadUs: number })[] = []
     const { utterances } = await recordFilm(page, script, {
       lang: 'en',
       fps,
@@ -115,7 +115,11 @@ test.describe('a video', () => {
       voice: async (line) => sounds.get(line),
       async onFrame(jpeg) {
         const room = JSON.stringify(await page.getByRole('main').boundingBox())
-        frames.push({ ...(await page.evaluate(readScreen)), jpeg, room })
+        const replay = await page.locator('[data-slide-state]').evaluate((slide) => ({
+          label: getComputedStyle(slide, '::before').content,
+          playheadUs: Number(slide.querySelector('[data-playhead-us]')?.getAttribute('data-playhead-us')),
+        }))
+        frames.push({ ...(await page.evaluate(readScreen)), ...replay, jpeg, room })
       },
     })
 
@@ -125,6 +129,9 @@ test.describe('a video', () => {
     expect(frames[0]?.text).toContain(squeeze(leaderFollower.card.summary.en))
     const explaining = frames.slice(frameOf(first.speech) + fps, frameOf(first.question?.asks) - 1)
     expect(new Set(explaining.map(({ jpeg }) => jpeg.toString('base64'))).size).toBeGreaterThan(2 * fps)
+    const labels = explaining.filter(({ playheadUs }) => playheadUs < first.span.to).map(({ label }) => label)
+    expect(new Set(labels)).toEqual(new Set(['"↺ Replay"']))
+    expect(frames[frameOf(second.leadIn)]?.label).toBe('none')
     for (const { text } of explaining) {
       expect(text).toContain(squeeze(first.title))
       expect(text).not.toContain(squeeze(first.leadIn.text))
