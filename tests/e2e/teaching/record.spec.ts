@@ -105,7 +105,12 @@ test.describe('a video', () => {
     const sounds = new Map(
       script.lines.map((line) => [line, new Int16Array(SAMPLE_RATE * (line === first.speech ? 12 : 1))]),
     )
-    const frames: (ReturnType<typeof readScreen> & { jpeg: Buffer; room: string; label: string; playheadUs: number })[] = []
+    const frames: (ReturnType<typeof readScreen> & {
+      jpeg: Buffer
+      room: string
+      label: string
+      playheadUs: number
+    })[] = []
     const { utterances } = await recordFilm(page, script, {
       lang: 'en',
       fps,
