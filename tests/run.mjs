@@ -11,7 +11,8 @@
 //
 // When the output is not a terminal, a stage prints one line, and its own output only if it fails.
 // The last line of output totals the Vitest and Playwright tests. A stage that fails without a failing test counts as
-// one failure. The lines before it name each browser that could not be tested, and say why.
+// one failure, and a success without such tests has no totals. The lines before it name each browser that could not be
+// tested, and say why.
 import '../build/checkNode.mjs'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -92,8 +93,12 @@ const patternStages = (id) => ({
 /** A draft has no tests of its own, so its claim gets more random runs, whose result its author wants to read. */
 const draftStages = (id) => ({
   types: allStages.types,
-  situation: { command: `node --import tsx tests/patterns/checkDraft.ts ${id}` },
-  claims: { command: `npm run -s sim -- check ${id} --runs 200`, showsOutput: true },
+  situation: { command: `node --import tsx tests/patterns/checkDraft.ts ${id}`, showsOutput: true },
+  claims: {
+    command: `npm run -s sim -- check ${id} --runs 200`,
+    showsOutput: true,
+    help: ' Fix the protocol, or narrow the claim’s `tolerates` to the faults that it should survive.',
+  },
   lint: { ...allStages.lint, command: `biome check --error-on-warnings src/drafts/${id}` },
 })
 
@@ -285,5 +290,7 @@ for (const warning of new Set(results.flatMap(({ counts }) => counts?.warnings ?
 const passed = results.reduce((sum, { counts }) => sum + (counts?.passed ?? 0), 0)
 const failed = failures.reduce((sum, { counts }) => sum + Math.max(1, counts?.failed ?? 0), 0)
 const skipped = results.reduce((sum, { counts }) => sum + (counts?.skipped ?? 0), 0)
-console.log(`Faultline: ${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`)
+const totals = `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`
+const hasTotals = failed > 0 || results.some(({ counts }) => counts)
+console.log(`Faultline: ${hasTotals ? totals : 'all checks passed'}`)
 process.exitCode = failed > 0 ? 1 : 0

@@ -10,7 +10,8 @@ import { situationRun } from '../pattern-api/initialRuns.ts'
 import type { Parameter, SettingsOf } from '../pattern-api/parameter.ts'
 import type { Role } from '../pattern-api/role.ts'
 import { commonParameters, jitter, latency } from '../pattern-parts/parameters.ts'
-import type { Claim } from '../sim/claim.ts'
+import { ALL_BUT_DISK_LOSS, type Claim } from '../sim/claim.ts'
+import type { InterventionKind } from '../sim/intervention.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 
 interface Draft<List extends readonly Parameter[]>
@@ -25,6 +26,16 @@ interface Draft<List extends readonly Parameter[]>
 
 const NETWORK = { latency: 100, jitter: 0 }
 const UNTIL_MS_MIN = 10_000
+const KINDS: readonly InterventionKind[] = [
+  ...ALL_BUT_DISK_LOSS,
+  'diskLose',
+  'diskCorrupt',
+  'kill',
+  'slowCall',
+  'traffic',
+  'ask',
+  'do',
+]
 
 /** A text that has no translation yet. The French interface shows it in English. */
 export function english(text: string): LocalizedText {
@@ -34,6 +45,7 @@ export function english(text: string): LocalizedText {
 /** Adds the parameters of the network and of the requests, unless the draft has its own. */
 export function defineDraft<List extends readonly Parameter[]>(draft: Draft<List>): Pattern {
   const { id, title, parameters, roles, claim, situation, ...parts } = draft as unknown as Draft<readonly Parameter[]>
+  checkTolerates(claim.tolerates)
   const common = Object.values(roles).some(({ client }) => client)
     ? commonParameters({ requestRate: 1, ...NETWORK })
     : [latency(NETWORK.latency), jitter(NETWORK.jitter)]
@@ -52,6 +64,13 @@ export function defineDraft<List extends readonly Parameter[]>(draft: Draft<List
   // A mistyped fault throws here, while the draft loads, so the page can show the error.
   for (const opening of pattern.situations) situationRun(pattern, opening)
   return pattern
+}
+
+/** The page and the command line do not check types, and the random runs would silently omit a mistyped fault. */
+function checkTolerates(tolerates: readonly InterventionKind[]): void {
+  const unknown = tolerates.find((kind) => !KINDS.includes(kind))
+  if (unknown !== undefined)
+    throw new Error(`The claim’s \`tolerates\` has an unknown fault, “${unknown}”. Choose from: ${KINDS.join(', ')}.`)
 }
 
 /** As with a learner's program, the tools offer the faults of the disk and of the clock, since any handler may use them. */

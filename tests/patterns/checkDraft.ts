@@ -1,5 +1,6 @@
 // A stage of `npm test -- pattern ID` for a draft: checks its definition, plays its situation, and prints what to fix.
 import { findImportProblems, readModules } from '../../build/layers/checkImports.ts'
+import { COMMAND_PREFIX } from '../../src/cli/commandPrefix.ts'
 import { formatRunCommand } from '../../src/cli/formatRunCommand.ts'
 import type { Pattern, Situation } from '../../src/pattern-api/definePattern.ts'
 import { DefinitionError } from '../../src/pattern-api/role.ts'
@@ -13,16 +14,23 @@ const [id = ''] = process.argv.slice(2)
 const problems = [...readModules(`drafts/${id}`)].flatMap(([file, source]) => findImportProblems(file, source))
 if (problems.length === 0) problems.push(...(await loadAndCheck()))
 for (const problem of problems) console.error(problem)
-if (problems.length === 0) console.log('The draft plays, and its situation violates its claim.')
 process.exitCode = problems.length > 0 ? 1 : 0
 
 async function loadAndCheck(): Promise<string[]> {
   try {
-    return findDraftProblems((await loadPattern(id)) as Pattern)
+    const draft = (await loadPattern(id)) as Pattern
+    const found = findDraftProblems(draft)
+    if (found.length === 0) printSuccess(draft.situations[0] as Situation)
+    return found
   } catch (error) {
     if (!(error instanceof DefinitionError)) throw error
     return [error.message]
   }
+}
+
+function printSuccess(situation: Situation): void {
+  console.log('The draft plays, and its situation violates its claim, as it should. Run the situation with:')
+  console.log(`  ${COMMAND_PREFIX} run "#/${id}?situation=${situation.id}"`)
 }
 
 function findDraftProblems(draft: Pattern): string[] {

@@ -85,7 +85,8 @@ describe('the new draft', () => {
   const sweep = `npm run -s sim -- check ${DRAFT} --runs 50`
 
   test('violates its claim in its situation, and in no random run', () => {
-    expectSuccess(checkDraft)
+    const [situation = ''] = /npm run -s sim -- run .*/.exec(expectSuccess(checkDraft)) ?? []
+    expect(run(situation).output).toMatch(/✗ +increasing-tickets/)
     expect(expectSuccess(sweep)).toContain('no violation in 50 runs')
   })
 
@@ -105,6 +106,13 @@ describe('the new draft', () => {
   test('is told why it cannot be loaded', () => {
     edit(`src/drafts/${DRAFT}/pattern.ts`, 'crash sequencer', 'crush sequencer')
     expect(run(`npm run -s sim -- run ${DRAFT}`).output).toMatch(/cannot be loaded: .*“crush sequencer at 3s”/)
+  })
+
+  test('is told of an unknown fault in `tolerates`, and of the valid ones', () => {
+    edit(`src/drafts/${DRAFT}/pattern.ts`, 'tolerates: ALL_BUT_DISK_LOSS', "tolerates: ['loss', 'delay']")
+    const { status, output } = run(sweep)
+    expect(status).not.toBe(0)
+    expect(output).toMatch(/unknown fault, “loss”\. Choose from: .*drop/)
   })
 
   test.each(['vite.config.ts', 'build/package.config.ts'])('is left out of the build by %s', (config) => {
