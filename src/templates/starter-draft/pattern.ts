@@ -19,7 +19,7 @@ interface Issued {
 // The monitor sees every event of the run (src/sim/trace.ts lists them), and returns what it must remember.
 const monitor = safetyMonitor<Issued, Trace>({ number: 0, eventId: 0 }, (last, event, eventId, reportViolation) => {
   if (event.type !== 'message.sent' || event.message.type !== 'ticket') return last
-  // The explanation shows the events that are reported as evidence.
+  // The reported events are the evidence, which the page shows under “Why?”.
   if (event.message.number <= last.number) reportViolation(last.eventId, eventId)
   return { number: event.message.number, eventId }
 })
@@ -49,6 +49,7 @@ export default defineDraft({
     failure: english('A ticket was issued with a number that had already been used.'),
     assumes: english('The sequencer syncs before it replies, and its disk keeps its data.'),
     // The same assumptions, for the random runs: which faults they may have, and which settings.
+    // A narrower list would be ['drop', 'duplicate', 'delay', 'reorder', 'partition', 'crash', 'pause'].
     tolerates: ALL_BUT_DISK_LOSS,
     promised: ({ syncFirst }) => syncFirst,
     monitor: () => monitor,

@@ -30,7 +30,8 @@ interface Client {
 }
 
 // A machine has a context, and one handler for each event that it receives. A handler changes nothing itself: it
-// returns the fields to `update`, and the `effects` to carry out, in order.
+// returns an object with the fields to `update`, and the `effects` to carry out, in order. A bare array is ignored.
+// An “internal error” in one of these nodes is a bug in this file, which `npm test -- pattern starter-draft` explains.
 export const clientMachine = reducerMachine<Client, Invoked | Received<Ticket> | Timer, Settings>({
   id: 'client',
   start: () => ({ pending: [] }),
@@ -64,7 +65,8 @@ export const sequencerFields = shownFields(({ last }: Sequencer) => ({ last }))
 
 export const sequencerMachine = reducerMachine<Sequencer, Received<Request>, Settings>({
   id: 'sequencer',
-  // This runs again after a restart, when only the disk is left. To begin with a timer or a message, add `onStart`.
+  // This runs again after a restart, when only the disk is left. To begin with a timer or a message, add `onStart`,
+  // which returns an array of effects, unlike a handler.
   start: ({ settings, disk }) => ({ settings, last: Number(disk.last ?? 0) }),
   on: {
     request: ({ settings, last }, { from, message: { call } }) => {
