@@ -210,8 +210,9 @@ async function findWeakPoints(page: Page): Promise<void> {
   await page.getByText(/^The design holds/).waitFor()
   await page.getByRole('button', { name: /^Suggestions goes silent/ }).click()
   await page.getByText(/ found\.$/).waitFor()
-  const pause = page.locator('[aria-keyshortcuts=Space][title=Pause]')
-  if (await pause.isVisible()) await pause.click()
+  // The run plays until the harm shows.
+  await page.getByText(/^[1-9]\d failed$/).waitFor()
+  await page.locator('[aria-keyshortcuts=Space][title=Pause]').click()
 }
 
 async function photograph(
