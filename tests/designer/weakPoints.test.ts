@@ -149,7 +149,7 @@ test('a bulkhead is not enlarged until it no longer protects against silence', a
 test('retries that a quota refuses get a backoff before more deliveries', { tags: 'exhaustive' }, async () => {
   const advice = await tryCase(read('../advice/notify'), crash('sms'))
   expect(offersOf(advice)).toEqual(['backoff'])
-  expect(advice.remedies[0]?.effect.en).toContain('late messages goes from 54 to 0')
+  expect(advice.remedies[0]?.effect.en).toContain('late or dead messages goes from 54 to 0')
 })
 
 test('a timeout is lengthened for a slow dependency that could still answer in time', {

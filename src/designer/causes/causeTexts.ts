@@ -275,7 +275,10 @@ export function hitRate(id: string, percent: number): LocalizedText {
 }
 
 export function backlogReached(count: number): LocalizedText {
-  return { en: `The backlog reached ${count}.`, fr: `Le nombre de messages en attente a atteint ${count}.` }
+  return {
+    en: `Meanwhile, the backlog reached ${count}.`,
+    fr: `Entre-temps, le nombre de messages en attente a atteint ${count}.`,
+  }
 }
 
 export function noCopyLeft(node: string): LocalizedText {

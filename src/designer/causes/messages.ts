@@ -65,7 +65,8 @@ export function causeOfBacklog(design: Design, withinMs: number, violation: Trac
         ? describeBottleneck(design, bottleneck, measured)
         : harmfulWaits.map((wait) => texts.waited(wait, false))),
     ]),
-    holdUp: findHoldUp(design, measured, violation.event, queue.id),
+    // A dead letter has used up its deliveries, whatever kept the workers busy in between.
+    holdUp: isDead ? undefined : findHoldUp(design, measured, violation.event, queue.id),
     bottleneck,
     failures: lastFailure ? [{ ...lastFailure, count: 1 }] : [],
     time: isLong ? [{ at: worker, activity: 'work', meanMs: lengthUs(longest) / US_PER_MS }] : [],

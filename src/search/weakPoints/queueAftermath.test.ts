@@ -32,6 +32,13 @@ test('a cell states the outage that dooms a message, and not the time at which i
   await expectStatedDuration(table, pileUp)
 })
 
+test('the steps of a dead letter end with its last delivery, and do not blame busy workers', async () => {
+  const table = await tableOf(relay({}, { leaseMs: 13_000, maxDeliveries: 2 }, 60_000, 100))
+  const { pileUp } = await judgeLongCase(table, crash('sms'))
+  expect(pileUp?.miss?.violation.severity.unit).toBe('dead-letters')
+  expect(pileUp?.miss?.violation.cause.steps.at(-1)?.says.en).toMatch(/deliver/)
+})
+
 test('a fault of a consumer gets the long run, although the short one shows no growth', async () => {
   const table = await tableOf(relay({ workers: 1, timeMs: 90, shape: 'fixed' }, { leaseMs: 2000 }, 8000, 100))
   const fault = { component: 'relay', kind: 'kill' } as const

@@ -17,7 +17,7 @@ const en = {
     partialWrites: '⚠ with a number alone counts the requests that failed after a third party had applied their write.',
     droppedMessages: '⚠ with “dead” or “stuck” counts the messages that a queue accepted and no worker processed.',
     pileUp:
-      '⚠ with “lasts” or “growing” means that work piles up. A fault of that length was run, and missed an objective.',
+      '⚠ with “lasts” gives the length of a fault that was run, and missed an objective. With “growing”, work piles up.',
     heldWorkers: '⚠ with “held” counts the workers or connections that are still waiting after the repair.',
   },
   sameWithoutFault: 'same as without faults',
@@ -78,7 +78,7 @@ const fr: typeof en = {
     droppedMessages:
       '⚠ suivi de « rebuts » ou « bloqués » compte les messages acceptés par une file et jamais traités.',
     pileUp:
-      '⚠ suivi de « tient » ou « en hausse » signale du travail qui s’accumule. Une panne de cette durée a été simulée, et a fait manquer un objectif.',
+      '⚠ suivi de « tient » donne la durée d’une panne qui a été simulée, et qui a fait manquer un objectif. Avec « en hausse », du travail s’accumule.',
     heldWorkers:
       '⚠ suivi de « retenus » compte les workers ou les connexions qui attendent encore après la réparation.',
   },

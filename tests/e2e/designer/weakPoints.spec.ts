@@ -224,7 +224,7 @@ test('dead letters take the place of a tick, even without an objective about the
   await dropFile(page, 'mail.json', JSON.stringify(design))
   await showTab(page, 'Weak points')
   await expect(panel.getByRole('heading', { level: 2 })).toHaveText(
-    'No objective is missed, but work is left unfinished',
+    'This design survives its required faults, but work is left unfinished',
   )
   const cell = panel.getByRole('button', { name: /^smtp goes silent, work left unfinished/ })
   await expect(cell).toHaveText(/\d+ dead/)
@@ -330,7 +330,7 @@ test('a design that leaks workers gets a warning instead of a tick', async ({ pa
   const panel = panelOf(page)
   await dropFile(page, 'shop.json', JSON.stringify(design))
   await showTab(page, 'Weak points')
-  await expect(panel.getByRole('heading', { level: 2 })).toContainText('this design would not last')
+  await expect(panel.getByRole('heading', { level: 2 })).toContainText('but would not last')
   await panel.getByRole('button', { name: /^Stock 1 goes silent, would not last/ }).click()
   await expect(panel.getByRole('region', { name: 'Stock 1 goes silent' })).toContainText(
     /\d+ of the 16 workers of Store still wait for Stock after the repair/,

@@ -8,8 +8,8 @@ const en = {
     failsWithoutFaults: () => 'This design misses its objectives in normal operation',
     held: (total: number): string =>
       total > 1 ? `This design survives all ${total} required faults` : 'This design meets its objectives',
-    unfinished: () => 'No objective is missed, but work is left unfinished',
-    declining: () => 'No objective is missed, but this design would not last',
+    unfinished: () => 'This design survives its required faults, but work is left unfinished',
+    declining: () => 'This design survives its required faults, but would not last',
     untested: () => 'Nothing broke, but not everything was tested',
   },
   longRuns: (finished: number, planned: number) => `Longer faults tried: ${finished} of ${planned}`,
@@ -39,7 +39,8 @@ const en = {
   warningsHelp: {
     partialWrites: '⚠ with a number alone counts the requests that failed after a third party had applied their write.',
     droppedMessages: '“Dead” and “stuck” count the messages that a queue accepted and no worker processed.',
-    pileUp: '“Lasts” and “growing” mean that work piles up. A fault of that length was run, and missed an objective.',
+    pileUp:
+      '“Lasts” gives the length of a fault that was run, and missed an objective. “Growing” means that work piles up.',
     heldWorkers: '“Held” counts the workers or connections that are still waiting after the repair.',
   },
   sameHelp: 'With =, the fault adds nothing to what goes wrong without faults.',
@@ -107,8 +108,8 @@ const fr: typeof en = {
     failsWithoutFaults: () => 'L’architecture manque ses objectifs en fonctionnement normal',
     held: (total) =>
       total > 1 ? `L’architecture résiste aux ${total} pannes prévues` : 'L’architecture atteint ses objectifs',
-    unfinished: () => 'Aucun objectif n’est manqué, mais du travail reste inachevé',
-    declining: () => 'Aucun objectif n’est manqué, mais l’architecture ne tiendrait pas dans la durée',
+    unfinished: () => 'L’architecture résiste aux pannes prévues, mais du travail reste inachevé',
+    declining: () => 'L’architecture résiste aux pannes prévues, mais ne tiendrait pas dans la durée',
     untested: () => 'Aucun échec, mais tout n’a pas été testé',
   },
   longRuns: (finished, planned) => `Pannes plus longues essayées : ${finished} sur ${planned}`,
@@ -140,7 +141,7 @@ const fr: typeof en = {
       '⚠ suivi d’un nombre seul compte les requêtes en échec dont un service tiers avait déjà appliqué l’écriture.',
     droppedMessages: '« Rebuts » et « bloqués » comptent les messages acceptés par une file et jamais traités.',
     pileUp:
-      '« Tient » et « en hausse » signalent du travail qui s’accumule. Une panne de cette durée a été simulée, et a fait manquer un objectif.',
+      '« Tient » donne la durée d’une panne qui a été simulée, et qui a fait manquer un objectif. « En hausse » signale du travail qui s’accumule.',
     heldWorkers: '« Retenus » compte les workers ou les connexions qui attendent encore après la réparation.',
   },
   sameHelp: 'Avec =, la panne n’ajoute rien aux problèmes observés sans panne.',

@@ -50,8 +50,8 @@ export function harmsData({ en, fr }: LocalizedText): LocalizedText {
 
 export function fewerLateMessages(before: number, after: number): LocalizedText {
   return {
-    en: `The number of late messages goes from ${before} to ${after}.`,
-    fr: `Le nombre de messages en retard passe de ${before} à ${after}.`,
+    en: `The number of late or dead messages goes from ${before} to ${after}.`,
+    fr: `Le nombre de messages en retard ou au rebut passe de ${before} à ${after}.`,
   }
 }
 
