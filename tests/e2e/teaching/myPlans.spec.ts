@@ -139,7 +139,7 @@ test('homework is chosen from a list, and a localhost link points to the hosting
   await expect(dialog.getByRole('heading', { name: 'Safety' })).toBeFocused()
   await page.keyboard.press('Escape')
   await expect(button(dialog, 'time limit')).toBeFocused()
-  await dialog.getByText('Choose the work').click()
+  await dialog.getByText('Choose the work', { exact: true }).click()
   await expect(dialog.getByRole('link', { name: 'Exam practice' })).toHaveAttribute('href', '#/practice')
   const hostingLink = await dialog.getByRole('alert').getByRole('link').getAttribute('href')
   await button(dialog, 'Make a course plan').click()
