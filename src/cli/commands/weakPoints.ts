@@ -53,7 +53,7 @@ async function findOnThreads(run: Run, pattern: Pattern, io: Io, isJson: boolean
   try {
     return await findWeakPoints(run, pattern, {
       simulate: threads.run,
-      skipsHiddenRemedies: !isJson,
+      isReport: !isJson,
       onProgress: ({ finished, planned }) => io.progress?.(`${finished} / ${planned} ${label}`),
     })
   } finally {

@@ -17,7 +17,7 @@ import {
   formatConclusion,
   formatStepTime,
   hasDetails,
-  replayOf,
+  replayLinkOf,
 } from '../../search/weakPoints/reportParts.ts'
 import { weakPointsTexts } from '../../search/weakPoints/reportTexts.ts'
 import type { Case, FaultCase, SystemCase, WeakPoints } from '../../search/weakPoints/weakPoints.ts'
@@ -45,7 +45,7 @@ export function formatWeakPoints(design: Design, result: WeakPoints, language: L
     ...groupByConsequence(design, required).map(([first, ...same]) => [
       ...details(titleOf(first), first),
       ...same.map(
-        (tried) => `    ${texts.cause(texts.sameConsequence, titleOf(tried))}. ${texts.replay(replayOf(tried))}`,
+        (tried) => `    ${texts.cause(texts.sameConsequence, titleOf(tried))}. ${texts.replay(replayLinkOf(tried))}`,
       ),
     ]),
     others.length > 0 ? [texts.others, ...briefs] : [],
@@ -83,7 +83,7 @@ function formatDetails(heading: string, tried: Case, paragraph: Paragraph, langu
       pileUp?.link ? [text, `    ${texts.cause(texts.replayLonger, pileUp.link)}`] : text,
     ),
     ...obstacles,
-    texts.replay(replayOf(tried)),
+    texts.replay(replayLinkOf(tried)),
   ]
   const mark = shownWarnings(tried).length > 0 ? '⚠' : '–'
   return [`${violations.length > 0 ? '✗' : mark} ${heading}`, ...lines.map((line) => `    ${line}`)]

@@ -39,8 +39,11 @@ import {
 
 export interface WeakPointOptions {
   simulate(job: DesignJob): Promise<DesignJobResult>
-  /** For a report, which leaves out a replica that is cut off if it only repeats a silent one, and only names the remedies for a fault that need not be survived. */
-  readonly skipsHiddenRemedies?: boolean
+  /**
+   * Skips the runs whose results a report does not show. It leaves out a replica that is cut off if it only repeats a
+   * silent one, and only names the remedies for a fault that need not be survived.
+   */
+  readonly isReport?: boolean
   /** `planned` grows as failures are found, because their remedies must be simulated too. */
   onProgress?(runs: { readonly finished: number; readonly planned: number }): void
 }
@@ -114,7 +117,7 @@ async function tryCase(
   table: Table,
   pattern: Pattern,
   fault: Fault | null,
-  { skipsHiddenRemedies: isReport = false }: WeakPointOptions,
+  { isReport = false }: WeakPointOptions,
 ): Promise<Case> {
   const result = await judgeLongCase(table, fault, isReport)
   const { verdicts, violations, successPercent, outage, outageMs, recovers, collapse, limit, until } = result

@@ -15,7 +15,7 @@ import {
   formatConclusion,
   formatStepTime,
   hasDetails,
-  replayOf,
+  replayLinkOf,
 } from './reportParts.ts'
 import { weakPointsTexts } from './reportTexts.ts'
 import { nameStandby } from './tableTexts.ts'
@@ -31,7 +31,7 @@ export function writeMarkdownReport(design: Design, result: WeakPoints, language
     ids.map((id) => texts.quote(objectives.find((one) => one.id === id)?.title[language] ?? id)).join(', ')
 
   const writeParagraph = createParagraphWriter(design, language, titlesOf)
-  const linkTo = (tried: FaultCase | SystemCase) => link(titleOf(tried), replayOf(tried))
+  const linkTo = (tried: FaultCase | SystemCase) => link(titleOf(tried), replayLinkOf(tried))
 
   function details(heading: string, tried: Case, interventions: readonly string[] = []): string[] {
     if (!hasDetails(tried)) return []
@@ -92,7 +92,7 @@ export function writeMarkdownReport(design: Design, result: WeakPoints, language
     ...section(texts.objectives(result.seed), [list(objectives.map(({ title }) => title[language]))]),
     ...section(texts.warnings, [list(screenWarnings(design).map(({ text }) => text[language]))]),
     ...section(texts.faults, [
-      link(texts.withoutFaults(formatCell(design, withoutFaults, language)), replayOf(withoutFaults)),
+      link(texts.withoutFaults(formatCell(design, withoutFaults, language)), replayLinkOf(withoutFaults)),
       escapeMarkdown(`${caption} ${texts.cellsAreLinks}`),
       tableRows.map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
       system.map((row) => `- ${texts.cause(escapeMarkdown(row.title), link(row.text, row.link))}`).join('\n'),

@@ -54,7 +54,7 @@ export function faultTableOf(
   const isUnexplained = (tried: Case) => untestedIds(tried).length > tried.tooFewRequests.length
   function cellOf(tried: FaultCase | SystemCase): Record<'text' | 'link', string> {
     const cell = formatCell(design, tried, language)
-    return { text: tried.mustSurvive ? cell : `(${cell})`, link: replayOf(tried) }
+    return { text: tried.mustSurvive ? cell : `(${cell})`, link: replayLinkOf(tried) }
   }
   const cellAt = (row: Row, kind: FaultCase['fault']) => {
     const found = shown.find((one) => isSameRow(one, row) && one.fault === kind)
@@ -115,8 +115,8 @@ export function failuresOf({
   }
 }
 
-/** The run that a case's cell describes. */
-export const replayOf = ({ pileUp, link }: Case): string => pileUp?.link ?? link
+/** The link to the run that a case's cell describes. */
+export const replayLinkOf = ({ pileUp, link }: Case): string => pileUp?.link ?? link
 
 type Offers = Record<'remedies' | 'mitigations', readonly Pick<Remedy, 'id' | 'helps' | 'routes'>[]>
 

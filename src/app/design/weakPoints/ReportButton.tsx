@@ -32,7 +32,7 @@ export function ReportButton(props: Props) {
     const { design, pattern, run } = request
     const pool = createSearchPool()
     let isCurrent = true
-    findWeakPoints(run, pattern, { simulate: pool.run, skipsHiddenRemedies: true })
+    findWeakPoints(run, pattern, { simulate: pool.run, isReport: true })
       .then((result) => {
         const report = writeMarkdownReport(design, result, language, pageUrl(''))
         const name = `${toFileName(design.name ?? '', 'weak-points')}.md`
