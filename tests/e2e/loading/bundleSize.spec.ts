@@ -163,11 +163,9 @@ test('the build contains the templates of the exercises, but not their answers',
   }
 })
 
+// The bundler's loader makes the second request, so an update of Vite can break this.
 for (const kind of ['js', 'css']) {
-  test(`shows an error if a screen’s ${kind} fails to load, and recovers on retry @exhaustive`, async ({
-    page,
-    pageErrors,
-  }) => {
+  test(`shows an error if a screen’s ${kind} fails to load, and recovers on retry`, async ({ page, pageErrors }) => {
     const lab = labOf(page)
     const chunk = `**/Lab-*.${kind}`
     await page.route(chunk, (route) => route.abort())

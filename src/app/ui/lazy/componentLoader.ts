@@ -3,7 +3,6 @@
 import type { ComponentType } from 'react'
 import { useSession } from '../../../session/store.ts'
 import { screenHas } from '../state/screenMode.ts'
-import { retryFailedStylesheets, trackFailedStylesheets } from './failedStylesheets.ts'
 
 interface ComponentLoader<Props> {
   /** Returns the component, or null if it has not loaded yet. */
@@ -29,9 +28,7 @@ export function createComponentLoader<Props extends object>(
 ): ComponentLoader<Props> {
   let component: ComponentType<Props> | null = null
   const fetch = async () => {
-    if (component) return
-    const [loaded] = await Promise.all([load(), retryFailedStylesheets()])
-    component = loaded
+    component ??= await load()
   }
   if (preload === 'withStartPage') startPageQueue.push(fetch)
   if (preload === 'withDesigner') designerQueue.push(fetch)
@@ -39,12 +36,8 @@ export function createComponentLoader<Props extends object>(
   return { get: () => component, fetch }
 }
 
-/**
- * Starts tracking failed stylesheets, and preloads all lazy components after the first run has been simulated. Call it
- * once at startup.
- */
+/** Preloads all lazy components after the first run has been simulated. Call it once at startup. */
 export function schedulePreload(): void {
-  trackFailedStylesheets()
   if (!screenHas('preloading')) return
   const unsubscribe = useSession.subscribe(({ done }) => {
     if (!done) return
