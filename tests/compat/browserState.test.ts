@@ -8,6 +8,7 @@ import state1_1_0 from './browserState/1.1.0.json' with { type: 'json' }
 import state1_2_0 from './browserState/1.2.0.json' with { type: 'json' }
 import state1_3_0 from './browserState/1.3.0.json' with { type: 'json' }
 import state1_4_0 from './browserState/1.4.0.json' with { type: 'json' }
+import state1_5_0 from './browserState/1.5.0.json' with { type: 'json' }
 import state5a7d3795 from './browserState/5a7d3795.json' with { type: 'json' }
 import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
@@ -50,6 +51,7 @@ test.each([
   ['1.2.0', state1_2_0, 2],
   ['1.3.0', state5a7d3795, 1],
   ['1.4.0', state1_4_0, 1],
+  ['1.5.0', state1_5_0, 2],
 ])('the last session of %s keeps its branches', async (_, state, branchCount) => {
   const session = await parseSession(state.localStorage['faultline.last'], loadPattern)
   expect(session).toMatchObject({ ignored: [], history: { tree: { branches: { length: branchCount } } } })
@@ -205,7 +207,23 @@ test('the chapter’s score, finished quiz and edited excerpt of 1.4.0 open', as
   })
 })
 
-const historyEntries = [state1_0_0, state1_1_0, state1_2_0, state5a7d3795, state1_4_0]
+test('the challenge that an adjusted fault solved in 1.5.0 opens, with the fault before and after', async () => {
+  const tab = await openTab(state1_5_0)
+  const branchWithSkewAt = (at: number) => ({
+    run: {
+      challenge: 'reply-before-question',
+      interventions: expect.arrayContaining([expect.objectContaining({ kind: 'skew', at })]),
+    },
+  })
+  expect(Object.keys(tab.useProgress.getState().progress.done)).toEqual([
+    'challenge:logical-clocks/reply-before-question',
+  ])
+  expect(await parseSession(state1_5_0.localStorage['faultline.last'], loadPattern)).toMatchObject({
+    history: { tree: { branches: [branchWithSkewAt(0), branchWithSkewAt(500_000)] } },
+  })
+})
+
+const historyEntries = [state1_0_0, state1_1_0, state1_2_0, state5a7d3795, state1_4_0, state1_5_0]
   .flatMap(({ sessionStorage }) => Object.entries<string>(sessionStorage))
   .filter(([key]) => key.startsWith('faultline.entry.'))
 
