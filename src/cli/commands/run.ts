@@ -180,8 +180,8 @@ function describeLimit({ t, limit, node = '', detail = '' }: LimitReached): Loca
   switch (limit) {
     case 'machine':
       return {
-        en: `The run stopped at ${at} because of an internal error in node ${nodeName.en} (${detail}). Please report it, with the run’s link.`,
-        fr: `L’exécution s’est arrêtée à ${at} sur une erreur interne du nœud ${nodeName.fr} (${detail}). Merci de la signaler en joignant le lien de l’exécution.`,
+        en: `The run stopped at ${at} because the code of node ${nodeName.en} threw an error (${detail}). Unless you wrote that code, please report it, with the run’s link.`,
+        fr: `L’exécution s’est arrêtée à ${at}, car le code du nœud ${nodeName.fr} a levé une erreur (${detail}). Si ce code n’est pas le vôtre, merci de la signaler en joignant le lien de l’exécution.`,
       }
     case 'events':
       return {

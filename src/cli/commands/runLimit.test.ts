@@ -26,7 +26,9 @@ async function runUntilLimit(...extraArgs: string[]) {
   return { code, err }
 }
 
-const limitMessage = expect.stringMatching(/^The run stopped at 2s because of an internal error in node “n1”[^\n]+\n$/)
+const limitMessage = expect.stringMatching(
+  /^The run stopped at 2s because the code of node “n1” threw an error[^\n]+\n$/,
+)
 
 test('exits with 2 if a limit stops the run and no claim was violated', async () => {
   expect(await runUntilLimit()).toEqual({ code: 2, err: limitMessage })

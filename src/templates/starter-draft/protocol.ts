@@ -31,7 +31,6 @@ interface Client {
 
 // A machine has a context, and one handler for each event that it receives. A handler changes nothing itself: it
 // returns an object with the fields to `update`, and the `effects` to carry out, in order. A bare array is ignored.
-// An “internal error” in one of these nodes is a bug in this file, which `npm test -- pattern starter-draft` explains.
 export const clientMachine = reducerMachine<Client, Invoked | Received<Ticket> | Timer, Settings>({
   id: 'client',
   start: () => ({ pending: [] }),
