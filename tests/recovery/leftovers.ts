@@ -3,8 +3,11 @@ import { isDeepStrictEqual } from 'node:util'
 import type { NodeSnapshot } from '../../src/sim/replay/nodeSnapshot.ts'
 import type { RunEnd } from './recovery.ts'
 
-/** Returns the members that have one of these roles. */
-export function nodesOf({ topology, nodes }: RunEnd, ...roles: string[]): NodeSnapshot[] {
+/** Returns the members that have one of these roles. An unknown role throws, since it would never have a leftover. */
+export function nodesOf({ pattern, topology, nodes }: RunEnd, ...roles: string[]): NodeSnapshot[] {
+  const { id: patternId } = pattern.card
+  const unknown = roles.find((role) => !(role in pattern.roles))
+  if (unknown) throw new Error(`tests/recovery/patterns/${patternId}.ts names the unknown role “${unknown}”.`)
   return topology.nodes
     .filter(({ role }) => roles.includes(role))
     .flatMap(({ id }) => nodes[id] ?? [])

@@ -58,7 +58,7 @@ function playUntilQuiet(pattern: Pattern, faulted: Run, quietFrom: number, quiet
   const quiet = 'requestRate' in settings ? [{ kind: 'traffic', factor: 0.001, from: quietFrom } as const] : []
   const playTo = (until: number): RunEnd => {
     const run = { ...faulted, until, interventions: [...faulted.interventions, ...quiet] }
-    return Object.assign(instantAt(simulateAndRecord(run, pattern), until) as RunEnd, { run, settings })
+    return Object.assign(instantAt(simulateAndRecord(run, pattern), until) as RunEnd, { pattern, run, settings })
   }
   const lastRequestOf = ({ trace }: RunEnd) => [...trace].findLast(({ type }) => type === 'operation.invoked')?.t ?? 0
   let end = playTo(quietFrom + quietUs)

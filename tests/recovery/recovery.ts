@@ -1,5 +1,7 @@
 // What a pattern adds to the test that it comes back once every fault is repaired. Each has a file in patterns/.
+
 import { existsSync } from 'node:fs'
+import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import type { RunInstant } from '../../src/pattern-api/walkthrough.ts'
 import type { RunSpec } from '../../src/pattern-parts/testing/simulate.ts'
 import type { Topology } from '../../src/sim/model.ts'
@@ -9,6 +11,7 @@ import type { ClientCall } from '../crosscheck/naiveCheck.ts'
 
 /** The end of a run whose faults are repaired, and whose clients have been quiet for a while. */
 export interface RunEnd extends RunInstant<Untyped> {
+  readonly pattern: Pattern
   readonly run: Run
   readonly settings: Settings
 }

@@ -66,6 +66,12 @@ test('the command line names a role that lacks its machine', () => {
   expect(output).toContain(`The role “store” of ${ID} has no machine.`)
 })
 
+test('its recovery check refuses a role that the pattern does not have', () => {
+  const path = `tests/recovery/patterns/${ID}.ts`
+  edit(path, "'store'", "'root'")
+  expect(run(`npm run -s recovery -- ${ID}`).output).toContain(`${path} names the unknown role “root”.`)
+})
+
 test('the new and the edited files are formatted', () => {
   expectSuccess(
     `npx --no -- biome check --linter-enabled=false src/patterns/${ID} src/patterns/catalogue.ts src/app/learn/course src/drafts`,
