@@ -113,7 +113,7 @@ const en: StageTexts = {
   requestSent: (line) => `Request: ${line}.`,
   operatorActed: (line) => `Operator action: ${line}.`,
   violated: (claim) => `Violated: ${claim}`,
-  limitReached: 'The run stopped because it reached a simulation limit.',
+  limitReached: 'The run stopped early.',
   andMore: (count) => `And ${count} more ${pluralize('en', count, 'event', 'events')}.`,
 }
 
@@ -173,7 +173,7 @@ const fr: StageTexts = {
   requestSent: (line) => `Requête : ${line}.`,
   operatorActed: (line) => `Action d’exploitation : ${line}.`,
   violated: (claim) => `Propriété violée : ${claim}`,
-  limitReached: 'L’exécution s’est arrêtée, car elle a atteint une limite de la simulation.',
+  limitReached: 'L’exécution s’est arrêtée prématurément.',
   andMore: (count) => `Et ${count} ${pluralize('fr', count, 'autre événement', 'autres événements')}.`,
 }
 
