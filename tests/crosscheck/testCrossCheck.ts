@@ -28,7 +28,8 @@ export function testCrossCheck(pattern: Pattern): void {
     (variant) => {
       const simulation = createSimulation(defaultRun(pattern, variant), pattern, resolveSettings(pattern, variant, {}))
       simulation.advance(0)
-      expect(simulation.verdicts().filter(({ verdict, untested }) => verdict === 'held' && !untested)).toEqual([])
+      const held = simulation.verdicts().filter(({ verdict, untested }) => verdict === 'held' && !untested)
+      expect(held, 'Wrap its monitor in `exercisedBy`, from src/sim/claim.ts').toEqual([])
     },
   )
 }
