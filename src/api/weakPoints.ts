@@ -1,7 +1,7 @@
 // The library's `weakPoints` function: reads a design and tries each fault on each of its components.
 import { checkRun } from '../runs/checkRun.ts'
 import { createPool } from '../runs/workerPool.ts'
-import type { WeakPoints } from '../search/weakPoints/weakPoints.ts'
+import type { WeakPoints } from '../weakPoints/weakPoints.ts'
 import { readInput } from './simulate.ts'
 
 export interface WeakPointsOptions {
@@ -20,8 +20,8 @@ export async function weakPoints(
   { seed, onProgress }: WeakPointsOptions = {},
 ): Promise<WeakPoints> {
   const [{ findWeakPoints, NOT_A_DESIGN }, { judgeDesign }, { run, pattern }] = await Promise.all([
-    import('../search/weakPoints/findWeakPoints.ts'),
-    import('../search/weakPoints/judgeDesign.ts'),
+    import('../weakPoints/findWeakPoints.ts'),
+    import('../weakPoints/judgeDesign.ts'),
     readInput(design),
   ])
   if (!run.design) throw new Error(NOT_A_DESIGN.en)

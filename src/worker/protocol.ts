@@ -7,10 +7,10 @@ import { designKey } from '../runs/designOfRun.ts'
 import type { Answer, Check } from '../runs/grading/answer.ts'
 import type { ViolationJob } from '../runs/why/violationJob.ts'
 import type { Attempt } from '../search/attempt.ts'
-import type { DesignJob } from '../search/weakPoints/judgeDesign.ts'
 import type { Coverage } from '../sim/coverage.ts'
 import type { Run } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
+import type { DesignJob } from '../weakPoints/judgeDesign.ts'
 import type { PackedEvents } from './packEvents.ts'
 
 /**

@@ -48,7 +48,7 @@ async function runJob(request: ToJobWorker): Promise<unknown> {
     return findFailure(request.run)
   }
   if (request.type === 'judgeDesign') {
-    const { judgeDesign } = await import('../search/weakPoints/judgeDesign.ts')
+    const { judgeDesign } = await import('../weakPoints/judgeDesign.ts')
     return judgeDesign(request.job)
   }
   if (request.type === 'findCode') {

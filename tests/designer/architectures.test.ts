@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest'
 import { readInput } from '../../src/api/simulate.ts'
 import { requireDesign } from '../../src/designer/document/readDesign.ts'
-import { judgeCase } from '../../src/search/weakPoints/table.ts'
 import { widenFault } from '../../src/search/widenFault.ts'
 import { parseScript } from '../../src/sim/interventions/syntax/parse.ts'
 import { printIntervention } from '../../src/sim/interventions/syntax/print.ts'
+import { judgeCase } from '../../src/weakPoints/table.ts'
 import { crash, tableOf, tryCase } from '../tools/weakPoints.ts'
 
 const shop = (api: object = {}, backend: object = {}, fields: object = {}) => ({

@@ -3,10 +3,10 @@ import { expect } from 'vitest'
 import { simulate } from '../../src/api/index.ts'
 import { readInput } from '../../src/api/simulate.ts'
 import { writeLink } from '../../src/runs/links/link.ts'
-import { FAULT_FROM_US, faultEndUs, lastEndUs } from '../../src/search/weakPoints/faults.ts'
-import type { Table, TestedPileUp } from '../../src/search/weakPoints/table.ts'
-import { idsWith } from '../../src/search/weakPoints/weakPoints.ts'
 import { US_PER_MS, US_PER_S } from '../../src/sim/time.ts'
+import { FAULT_FROM_US, faultEndUs, lastEndUs } from '../../src/weakPoints/faults.ts'
+import type { Table, TestedPileUp } from '../../src/weakPoints/table.ts'
+import { idsWith } from '../../src/weakPoints/weakPoints.ts'
 
 /** Its replay has that length and misses the objective, and the next shorter fault misses none. */
 export async function expectStatedDuration(table: Table, pileUp: TestedPileUp | null | undefined): Promise<void> {

@@ -39,7 +39,7 @@ const exerciseIds = exerciseCards.map(({ id }) => id)
 
 const DESIGNER: Subject = {
   names: ['designer', 'design', 'designs'],
-  folders: ['src/designer/', 'src/search/weakPoints/', 'src/app/design/', 'tests/designer/', 'tests/e2e/designer/'],
+  folders: ['src/designer/', 'src/weakPoints/', 'src/app/design/', 'tests/designer/', 'tests/e2e/designer/'],
   lists: [],
   specs: ['designer/', 'sharing/'],
 }

@@ -1,9 +1,9 @@
 // Test helpers that compute only a part of a table of weak points.
 import { readInput } from '../../src/api/simulate.ts'
-import type { Fault } from '../../src/search/weakPoints/faults.ts'
-import { type DesignJobResult, judgeDesign } from '../../src/search/weakPoints/judgeDesign.ts'
-import { type Advice, findRemedies } from '../../src/search/weakPoints/remedies/findRemedies.ts'
-import { type CaseResult, createTable, judgeCase, type Table } from '../../src/search/weakPoints/table.ts'
+import type { Fault } from '../../src/weakPoints/faults.ts'
+import { type DesignJobResult, judgeDesign } from '../../src/weakPoints/judgeDesign.ts'
+import { type Advice, findRemedies } from '../../src/weakPoints/remedies/findRemedies.ts'
+import { type CaseResult, createTable, judgeCase, type Table } from '../../src/weakPoints/table.ts'
 
 export async function tableOf(design: object, simulate: Table['simulate'] = judgeDesign): Promise<Table> {
   const { run, pattern } = await readInput({ design })

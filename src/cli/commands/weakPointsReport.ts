@@ -1,14 +1,10 @@
 // Formats what `weak-points` prints: the table, the details of each failure, and a conclusion.
 
 import type { Design } from '../../designer/design.ts'
-import { shownWarnings } from '../../search/weakPoints/findings.ts'
-import {
-  createParagraphWriter,
-  groupByBrief,
-  groupByConsequence,
-  type Paragraph,
-} from '../../search/weakPoints/paragraphs.ts'
-import { inCatalogueOrder } from '../../search/weakPoints/remedies/catalogue.ts'
+import type { Language } from '../../text/localizedText.ts'
+import { shownWarnings } from '../../weakPoints/findings.ts'
+import { createParagraphWriter, groupByBrief, groupByConsequence, type Paragraph } from '../../weakPoints/paragraphs.ts'
+import { inCatalogueOrder } from '../../weakPoints/remedies/catalogue.ts'
 import {
   describeBriefly,
   failuresOf,
@@ -18,10 +14,9 @@ import {
   formatStepTime,
   hasDetails,
   replayLinkOf,
-} from '../../search/weakPoints/reportParts.ts'
-import { weakPointsTexts } from '../../search/weakPoints/reportTexts.ts'
-import type { Case, FaultCase, SystemCase, WeakPoints } from '../../search/weakPoints/weakPoints.ts'
-import type { Language } from '../../text/localizedText.ts'
+} from '../../weakPoints/reportParts.ts'
+import { weakPointsTexts } from '../../weakPoints/reportTexts.ts'
+import type { Case, FaultCase, SystemCase, WeakPoints } from '../../weakPoints/weakPoints.ts'
 import { formatTable } from '../formatTable.ts'
 
 export function formatWeakPoints(design: Design, result: WeakPoints, language: Language): string {

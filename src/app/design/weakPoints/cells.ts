@@ -2,26 +2,26 @@
 import type { Design } from '../../../designer/design.ts'
 import { type DesignWarning, screenWarnings } from '../../../designer/document/warnings.ts'
 import { mustSurvive } from '../../../designer/objectives/assumptions.ts'
-import { allFaultsOf, type Fault, isSystemFault, lastEndUs } from '../../../search/weakPoints/faults.ts'
-import { type Outcome, shownWarnings } from '../../../search/weakPoints/findings.ts'
-import { chancePoints } from '../../../search/weakPoints/outage.ts'
-import { harmOf, type RankedCase, type RankedSystemCase } from '../../../search/weakPoints/ranking.ts'
-import { inCatalogueOrder } from '../../../search/weakPoints/remedies/catalogue.ts'
-import type { Advice } from '../../../search/weakPoints/remedies/findRemedies.ts'
-import type { TestedRemedy } from '../../../search/weakPoints/remedies/tryRemedy.ts'
-import type { CaseResult, Table } from '../../../search/weakPoints/table.ts'
-import { CLEAR_POINTS } from '../../../search/weakPoints/violations.ts'
-import { isUnfinishedWork } from '../../../search/weakPoints/warnings.ts'
+import type { Intervention } from '../../../sim/intervention.ts'
+import { printIntervention } from '../../../sim/interventions/syntax/print.ts'
+import type { Run } from '../../../sim/run.ts'
+import { allFaultsOf, type Fault, isSystemFault, lastEndUs } from '../../../weakPoints/faults.ts'
+import { type Outcome, shownWarnings } from '../../../weakPoints/findings.ts'
+import { chancePoints } from '../../../weakPoints/outage.ts'
+import { harmOf, type RankedCase, type RankedSystemCase } from '../../../weakPoints/ranking.ts'
+import { inCatalogueOrder } from '../../../weakPoints/remedies/catalogue.ts'
+import type { Advice } from '../../../weakPoints/remedies/findRemedies.ts'
+import type { TestedRemedy } from '../../../weakPoints/remedies/tryRemedy.ts'
+import type { CaseResult, Table } from '../../../weakPoints/table.ts'
+import { CLEAR_POINTS } from '../../../weakPoints/violations.ts'
+import { isUnfinishedWork } from '../../../weakPoints/warnings.ts'
 import {
   causedViolations,
   idsWith,
   type ObjectiveVerdict,
   untestedIds,
   worstVerdict,
-} from '../../../search/weakPoints/weakPoints.ts'
-import type { Intervention } from '../../../sim/intervention.ts'
-import { printIntervention } from '../../../sim/interventions/syntax/print.ts'
-import type { Run } from '../../../sim/run.ts'
+} from '../../../weakPoints/weakPoints.ts'
 
 export interface Cell {
   /** The same in every version of a design. */

@@ -1,6 +1,6 @@
-import { FAULT_FROM_US, SLOWDOWN } from '../../../search/weakPoints/faults.ts'
 import { withDe } from '../../../text/grammar.ts'
 import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
+import { FAULT_FROM_US, SLOWDOWN } from '../../../weakPoints/faults.ts'
 
 const en = {
   conclusions: {
