@@ -76,7 +76,7 @@ draw <design.json | link>
     --seed N                   Random seed
 
 import <compose.yml | flowchart.mmd | README.md>
-  Print the design of a Compose file or a Mermaid flowchart as JSON, and say what was skipped or guessed.
+  Print the design of a Compose file or a Mermaid flowchart as JSON. Say what each component calls, and what was skipped.
   Save it to a file, or pipe it to “weak-points -”.
     --keep NAME                Keep a service that would be skipped (repeatable)
     --flowchart N              Which flowchart of a Markdown file to read (default: 1)
@@ -162,7 +162,7 @@ draw <design.json | lien>
     --seed N                   Graine aléatoire
 
 import <compose.yml | diagramme.mmd | README.md>
-  Affiche en JSON l’architecture d’un fichier Compose ou d’un diagramme Mermaid, et signale ce qui est ignoré ou supposé.
+  Affiche en JSON l’architecture d’un fichier Compose ou d’un diagramme Mermaid. Indique les appels et ce qui est ignoré.
   Enregistrez-la dans un fichier, ou redirigez-la vers « weak-points - ».
     --keep NOM                 Conserver un service qui serait ignoré (répétable)
     --flowchart N              Numéro du diagramme à lire dans un fichier Markdown (1 par défaut)

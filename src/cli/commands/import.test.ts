@@ -29,10 +29,13 @@ const FILES = {
   'unversioned.yml': YAML.replace(/.*/, ''),
 }
 
-test('import prints a design that runs, and says separately what it skipped', async () => {
+test('import prints a design that runs, and says separately what it skipped and built', async () => {
   const { code, out, err } = await runCommand('import compose.yml', FILES)
   expect([code, idsIn(out)]).toEqual([0, ['users', 'api', 'db']])
   expect(err).toMatch(/^Skipped\n {2}debug: Started only with the profile dev.*--keep.*guesses/s)
+  expect(err).toContain(
+    '\n  api (service): for “read” and “write”, queries db (database)\nThe requests and calls are guesses',
+  )
   expect((await runCommand('run - --until 1s', { '-': out })).code).toBe(0)
 })
 
@@ -48,7 +51,9 @@ test.each([
   ['YAML in Markdown', fenced('npm start') + fenced(YAML)],
   ['JSON in Markdown', fenced(JSON.stringify(DESIGN))],
 ])('the commands and the library read a design in %s', async (_, text) => {
-  expect(JSON.parse((await runCommand('import -', { '-': text })).out)).toMatchObject(DESIGN)
+  const { out, err } = await runCommand('import -', { '-': text })
+  expect(JSON.parse(out)).toMatchObject(DESIGN)
+  expect(err).toMatch(/api \(service\): calls nothing\n$/)
   expect((await runCommand('run - --until 1s', { '-': text })).code).toBe(0)
   expect((await simulate(text)).report.run.design).toMatchObject(DESIGN)
 })

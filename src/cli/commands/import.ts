@@ -1,8 +1,11 @@
-// The `import` command: prints the design of a flowchart or a Compose file. Its notes go to standard error, so that the
-// design can be piped.
+// The `import` command: prints the design of a flowchart or a Compose file. Its read-back and its notes go to
+// standard error, so that the design can be piped.
+import type { Design } from '../../designer/design.ts'
 import { writeDesign } from '../../designer/document/writeDesign.ts'
 import type { ImportResult } from '../../designer/exchange/importDesign.ts'
 import { NOTE_TITLES } from '../../designer/exchange/importTexts.ts'
+import { nameWithKind, readBack } from '../../designer/exchange/readBack.ts'
+import { readBackTexts } from '../../designer/exchange/readBackTexts.ts'
 import { groupNotes } from '../../designer/exchange/sketch/sketch.ts'
 import { decodeWithFallback } from '../../runs/files/decodeText.ts'
 import { importFile } from '../../runs/files/importFile.ts'
@@ -35,6 +38,8 @@ export async function importCommand(args: readonly string[], io: Io): Promise<nu
   const { scaling, design = scaling?.design } = result
   if (scaling && !options.flag('scale-down')) throw trafficError(scaling, path)
   for (const paragraph of scaling?.paragraphs ?? []) printToStderr(io, paragraph)
+  for (const line of design ? readBackLines(design, io.language) : []) io.err(`${toSafeLine(line)}\n`)
+  if (result.sourceKeys) io.err(`${readBackTexts[io.language].guessed}\n`)
   if (design?.guessed) printToStderr(io, GUESSES)
   if (design) io.out(`${JSON.stringify(writeDesign(design), null, 2)}\n`)
   return 0
@@ -55,6 +60,14 @@ function noteLines({ notes }: ImportResult, lang: Language): string[] {
     const lines = groupNotes(notes, kind, lang).map(({ reason, subjects }) => `  ${subjects}${COLON[lang]} ${reason}`)
     return lines.length > 0 ? [NOTE_TITLES[kind][lang], ...lines] : []
   })
+}
+
+function readBackLines(design: Design, lang: Language): string[] {
+  const lines = design.components.flatMap((component) => {
+    const line = readBack(design, component, lang)
+    return line === undefined ? [] : `  ${nameWithKind(component, lang)}${COLON[lang]} ${line}`
+  })
+  return [readBackTexts[lang].title, ...lines]
 }
 
 const COLON: LocalizedText = { en: ':', fr: ' :' }

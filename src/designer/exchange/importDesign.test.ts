@@ -14,19 +14,14 @@ import { imported } from './testing.ts'
 const chart = (body: string) => imported(`graph LR\n${body}`)
 
 test.each([
-  ['API --> DB', 'API > DB, Users > API', 'API: A client was added'],
   ['User --> Browser --> API', 'Browser > API', 'User: A client that calls no server'],
-  ['User --> a & b', 'User (b) > b, User > a', 'User: A client has one target'],
   ['User --> a --> User', 'User > a', 'a → User: Responses'],
   ['Browser --> GW --> Users', 'Browser > GW, GW > Users', 'Users: Imported as a service'],
   ['c --> a; User --> a --> b --> c', 'User > a, a > b, b > c', 'c → a: Requests or messages would go round'],
   ['User --> LB --> web1 & web2 --> DB', 'LB > web, User > LB, web > DB', 'web1, web2: Merged'],
-  ['User --> LB --> a & b', 'LB > a, LB > b, User > LB', 'LB: A load balancer with different targets'],
-  ['User --> a --> Cache --> DB', 'User > a, a > Cache, a > DB', 'Cache → DB: The cache’s callers'],
   ['User --> a --> Redis', 'User > a, a > Redis', 'Redis: Imported as a database'],
   ['User --> a --> Valkey & b', 'User > a, a > Valkey, a > b', 'Valkey: Imported as a database'],
   ['User --> a --> Valkey & Redis', 'User > a, a > Redis, a > Valkey', 'Redis: Imported as a database'],
-  ['User --> a --> Cache --> b', 'User > a, a > Cache, a > b', 'Cache: No database is behind'],
   [
     'User --> Nginx --> api-a & api-b --> Grafana',
     'Nginx > api, User > Nginx',
@@ -49,6 +44,17 @@ test.each([
   const { wiring, notes } = chart(body)
   expect(wiring.join(', ')).toBe(expected)
   expect(notes).toContain(note)
+})
+
+test.each([
+  ['API --> DB', 'Users', 'requests to API'],
+  ['User --> a & b', 'User (b)', 'requests to b'],
+  ['User --> LB --> a & b', 'LB', 'forwards “read” and “write” to a; forwards “b” to b'],
+  ['User --> a --> Cache --> DB', 'a', 'reads from DB (database) through Cache (cache)'],
+  ['User --> a --> Cache --> b', 'a', 'reads from b through Cache (cache)'],
+  ['User --> a --> Acme', 'a', 'for “read” and “write”, calls Acme'],
+])('%s is adapted, which the read-back shows without a note', (body, name, line) => {
+  expect(chart(body)).toMatchObject({ lines: { [name]: expect.stringContaining(line) }, notes: '' })
 })
 
 test('numbered workers behind a broker are one pool, and nothing publishes to its dead-letter queue', () => {
@@ -111,15 +117,14 @@ test.each([
 })
 
 test.each([
-  ['Mailer', ['write'], 'only writes are assumed'],
-  ['x[SMTP relay] --> DB', ['write'], 'only writes are assumed'],
-  ['Notifications', ['write'], 'only writes are assumed'],
-  ['Stripe', ['write'], 'only writes are assumed'],
-  ['Pricing', ['read', 'write'], 'all are assumed'],
-])('%s is called for %j, and the import says that this is a guess', (callee, routes, note) => {
-  const { design, notes } = chart(`User --> API --> ${callee}`)
+  ['Mailer', ['write']],
+  ['x[SMTP relay] --> DB', ['write']],
+  ['Notifications', ['write']],
+  ['Stripe', ['write']],
+  ['Pricing', ['read', 'write']],
+])('%s is called for %j', (callee, routes) => {
+  const { design } = chart(`User --> API --> ${callee}`)
   expect(receivedRoutes(design, design.components[2]?.id ?? '')).toEqual(routes)
-  expect(notes).toMatch(new RegExp(`^API → .*${note}`))
 })
 
 test.each([
@@ -220,9 +225,11 @@ describe('guessed numbers', () => {
 })
 
 test('behind a gateway, a route that publishes writes, and the others are said to be reads', () => {
-  const { design, notes } = chart('User --> Gateway --> auth & search & orders; orders --> Kafka --> Worker')
+  const { design, lines } = chart(
+    'User --> Gateway --> auth & search & orders; auth --> DB; orders --> Kafka --> Worker',
+  )
   expect(design.components[0]).toMatchObject({ writes: ['write', 'orders'] })
-  expect(notes.match(/^.*(?=: This route is assumed only to read)/gm)).toEqual(['search'])
+  expect(lines.User).toMatch(/“search” \(\d+%, read-only\)/)
 })
 
 test('the ids, and so the runs, do not depend on the language of the import', () => {
@@ -326,11 +333,6 @@ describe('CDNs and third parties', () => {
     expect(Object.values(kinds)).toEqual(['client', 'service', 'third-party'])
     expect(wiring).toHaveLength(2)
     expect(notes).toContain(note)
-  })
-
-  test('a service that could be a third party is said to be taken for the user’s own', () => {
-    const { notes } = chart('User --> GW --> API & Okta; API --> a[Acme API] & b[Web × 2] & Orders; Orders --> DB')
-    expect(notes.match(/^.*(?=: Assumed to be part of your own system)/gm)).toEqual(['Okta', 'Acme API'])
   })
 
   test('a container is a third party only if it is a mock', () => {

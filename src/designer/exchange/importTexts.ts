@@ -191,14 +191,6 @@ export const addedQueue: LocalizedText = {
   en: 'A queue was added in front of this worker, because its arrow carries jobs.',
   fr: 'Une file a été ajoutée devant ce worker, car sa flèche transporte des tâches.',
 }
-export const storeOfApplication: LocalizedText = {
-  en: 'The file does not give this connection. The worker is assumed to share it with its application.',
-  fr: 'Le fichier n’indique pas cette connexion. Le worker est supposé la partager avec son application.',
-}
-export const assumedOwn: LocalizedText = {
-  en: 'Assumed to be part of your own system. If another company runs it, change its kind to third party.',
-  fr: 'Supposé faire partie de votre système. Si une autre entreprise l’exploite, choisissez le type « service tiers ».',
-}
 export const mergedReplicas = (name: string): LocalizedText => ({
   en: `Merged as the replicas of “${name}”.`,
   fr: `Regroupés comme réplicas de « ${name} ».`,
@@ -223,10 +215,6 @@ export const poolerAsDatabase: LocalizedText = {
   en: 'Imported as a database, because the file does not say which one is behind this pooler.',
   fr: 'Importé comme base de données, car le fichier ne dit pas laquelle se trouve derrière ce pooler.',
 }
-export const balancerAsGateway: LocalizedText = {
-  en: 'A load balancer with different targets becomes a gateway.',
-  fr: 'Un load balancer dont les cibles diffèrent devient une passerelle.',
-}
 export const proxyAsService: LocalizedText = {
   en: 'A proxy that has no target, or that uses a cache, becomes a service.',
   fr: 'Un proxy sans cible, ou qui utilise un cache, devient un service.',
@@ -239,21 +227,9 @@ export const addedWorker: LocalizedText = {
   en: 'A worker was added to deliver the messages.',
   fr: 'Un worker a été ajouté pour livrer les messages.',
 }
-export const cacheAside: LocalizedText = {
-  en: 'The cache’s callers make this call themselves, after a miss.',
-  fr: 'Les appelants du cache font eux-mêmes cet appel, après un défaut de cache.',
-}
 export const cacheAsDatabase: LocalizedText = {
   en: 'Imported as a database, because a caller has no database to fall back on.',
   fr: 'Importé comme base de données, car un appelant n’a aucune base sur laquelle se rabattre.',
-}
-export const splitClient: LocalizedText = {
-  en: 'A client has one target, so each target got its own client.',
-  fr: 'Un client n’a qu’une cible. Chaque cible a donc reçu son propre client.',
-}
-export const addedClient: LocalizedText = {
-  en: 'A client was added to send requests here.',
-  fr: 'Un client a été ajouté pour y envoyer des requêtes.',
 }
 export const shortenedName: LocalizedText = { en: 'The name was shortened.', fr: 'Le nom a été raccourci.' }
 
@@ -273,10 +249,6 @@ export const clientAsService: LocalizedText = {
   en: 'Imported as a service, because it receives requests.',
   fr: 'Importé comme service, car ce composant reçoit des requêtes.',
 }
-export const cacheOfService: LocalizedText = {
-  en: 'No database is behind this cache, so it holds the responses of a service.',
-  fr: 'Aucune base ne se trouve derrière ce cache, qui conserve donc les réponses d’un service.',
-}
 export const serviceAsWorker: LocalizedText = {
   en: 'Imported as a worker, because it uses a queue and nothing calls it.',
   fr: 'Importé comme worker, car ce service utilise une file et ne reçoit aucun appel.',
@@ -293,29 +265,9 @@ export const cdnCachesNothing: LocalizedText = {
   en: 'The file does not say what this CDN caches, so requests go on to its origin until you raise its time to live.',
   fr: 'Le fichier ne dit pas ce que ce CDN met en cache. Les requêtes vont donc à son origine tant que vous n’augmentez pas la durée de vie (TTL).',
 }
-export const assumedRead: LocalizedText = {
-  en: 'This route is assumed only to read. If it writes, say so in the client’s settings.',
-  fr: 'Cette route est supposée ne faire que des lectures. Si elle écrit, indiquez-le dans les réglages du client.',
-}
-export const readsByMethod: LocalizedText = {
-  en: 'Its requests only read, according to the HTTP methods on its arrows.',
-  fr: 'Ses requêtes ne font que lire, d’après les méthodes HTTP de ses flèches.',
-}
-export const writesByMethod: LocalizedText = {
-  en: 'It receives writes, according to the HTTP methods on its arrows.',
-  fr: 'Ce composant reçoit des écritures, d’après les méthodes HTTP de ses flèches.',
-}
 export const methodsNotApplied: LocalizedText = {
   en: 'The HTTP methods on its arrows were not applied, because its requests come through a queue, or through a service and then a proxy.',
   fr: 'Les méthodes HTTP de ses flèches n’ont pas été appliquées, car ses requêtes passent par une file, ou par un service puis un proxy.',
-}
-export const assumedOnWrites: LocalizedText = {
-  en: 'The file does not say which requests make this call, so only writes are assumed to. You can change that in the caller’s steps.',
-  fr: 'Le fichier ne dit pas quelles requêtes font cet appel : on suppose que seules les écritures le font. Vous pouvez le changer dans les étapes de l’appelant.',
-}
-export const assumedOnAllRoutes: LocalizedText = {
-  en: 'The file does not say which requests need this call, so all are assumed to, and fail without it. You can change that in the caller’s steps.',
-  fr: 'Le fichier ne dit pas quelles requêtes ont besoin de cet appel : on suppose que toutes en dépendent. Vous pouvez le changer dans les étapes de l’appelant.',
 }
 
 export const nextServer: LocalizedText = {

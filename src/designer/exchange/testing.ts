@@ -1,7 +1,9 @@
 // Helpers that the importers' tests share.
+import type { Language } from '../../text/localizedText.ts'
 import type { Design } from '../design.ts'
 import { displayName } from '../document/wiring.ts'
 import { type ImportChoices, importDesign } from './importDesign.ts'
+import { readBack } from './readBack.ts'
 
 /** Describes a design by the names that a user sees. */
 export function outlineOf(design: Design) {
@@ -13,9 +15,19 @@ export function outlineOf(design: Design) {
   return { kinds: Object.fromEntries(kinds), wiring: wiring.sort() }
 }
 
+/** Returns the lines of the read-back, by the names of their components. */
+export function readBackOf(design: Design, lang: Language): Record<string, string | undefined> {
+  return Object.fromEntries(design.components.map((one) => [displayName(design, one.id), readBack(design, one, lang)]))
+}
+
 /** Throws if the text is refused. */
 export function imported(text: string, choices?: ImportChoices) {
   const { design, why, notes } = importDesign(text, 'en', choices)
   if (!design) throw new Error(why?.en)
-  return { design, ...outlineOf(design), notes: notes.map((note) => `${note.subject}: ${note.why.en}`).join('\n') }
+  return {
+    design,
+    ...outlineOf(design),
+    lines: readBackOf(design, 'en'),
+    notes: notes.map((note) => `${note.subject}: ${note.why.en}`).join('\n'),
+  }
 }

@@ -34,7 +34,10 @@ test('a dropped Compose file is previewed, and its guesses stay marked until the
   await expect(page.getByRole('combobox', { name: 'Kind of grafana' })).toBeVisible()
   await expect(keep).toBeFocused()
   await audit(page, 'Import', 'dialog')
+  const shop = page.getByRole('combobox', { name: 'Kind of shop' })
+  await expect(shop).toHaveAccessibleDescription('for “read” and “write”, calls stock')
   await page.getByRole('combobox', { name: 'Kind of stock' }).selectOption('Database')
+  await expect(shop).toHaveAccessibleDescription('for “read” and “write”, queries stock (database)')
   await button(page, 'Open the design').click()
 
   await page.getByRole('group', { name: /^shop\W+2/ }).click()

@@ -1,8 +1,10 @@
 // What an import understood, and what it skipped or adapted.
-import { useMemo } from 'react'
+import { useId, useMemo } from 'react'
 import { writeDesign } from '../../../designer/document/writeDesign.ts'
 import type { ImportResult } from '../../../designer/exchange/importDesign.ts'
 import { NOTE_TITLES } from '../../../designer/exchange/importTexts.ts'
+import { readBack } from '../../../designer/exchange/readBack.ts'
+import { readBackTexts } from '../../../designer/exchange/readBackTexts.ts'
 import { groupNotes, type ImportNote, type Kind } from '../../../designer/exchange/sketch/sketch.ts'
 import { KINDS } from '../../../designer/kinds.ts'
 import controls from '../../ui/components/controls.module.css'
@@ -18,7 +20,8 @@ interface Props {
 }
 
 export function ImportPreview({ result, isPending }: Props) {
-  const { design, scaling, why, notes, sourceKeys = [], restorable = [] } = result
+  const { design, scaling, why, notes, sourceKeys, restorable = [] } = result
+  const { language } = useMessages()
   const text = useText()
   const texts = useTexts(exchangeTexts)
   const chosenKinds = useImportSource(({ kinds }) => kinds)
@@ -36,21 +39,24 @@ export function ImportPreview({ result, isPending }: Props) {
           ))}
         </div>
       )}
-      {design?.guessed && <p className={css.reason}>{texts.guesses}</p>}
-      <Notes kind="adapted" notes={notes} />
       {document && <DesignThumbnail document={document} />}
-      <Notes kind="skipped" notes={notes} />
-      {restorable.length > 0 && <KeepBoxes restorable={restorable} />}
-      <Notes kind="unreached" notes={notes} />
       {design && (
         <ul className={css.components} aria-label={texts.components}>
-          {design.components.map(({ id, name = id, kind }, index) => {
-            const key = sourceKeys[index] ?? null
+          {design.components.map((component, index) => {
+            const { id, name = id, kind } = component
+            const key = sourceKeys?.[index] ?? null
             const pendingKind = isPending && key !== null ? chosenKinds.get(key) : undefined
-            return <ComponentRow key={id} name={name} kind={pendingKind ?? kind} sourceKey={key} />
+            const line = readBack(design, component, language)
+            return <ComponentRow key={id} name={name} kind={pendingKind ?? kind} sourceKey={key} line={line} />
           })}
         </ul>
       )}
+      {design && sourceKeys && <p className={css.reason}>{readBackTexts[language].guessed}</p>}
+      {design?.guessed && <p className={css.reason}>{texts.guesses}</p>}
+      <Notes kind="skipped" notes={notes} />
+      {restorable.length > 0 && <KeepBoxes restorable={restorable} />}
+      <Notes kind="unreached" notes={notes} />
+      <Notes kind="adapted" notes={notes} />
     </>
   )
 }
@@ -60,9 +66,12 @@ interface RowProps {
   readonly kind: Kind
   /** Null if the kind was not guessed, and so cannot be corrected. */
   readonly sourceKey: string | null
+  /** Its read-back. */
+  readonly line: string | undefined
 }
 
-function ComponentRow({ name, kind, sourceKey }: RowProps) {
+function ComponentRow({ name, kind, sourceKey, line }: RowProps) {
+  const lineId = useId()
   const text = useText()
   const texts = useTexts(exchangeTexts)
   const correct = (chosen: Kind) =>
@@ -73,6 +82,7 @@ function ComponentRow({ name, kind, sourceKey }: RowProps) {
       <select
         className={controls.select}
         aria-label={texts.kindOf(name)}
+        aria-describedby={line && lineId}
         disabled={sourceKey === null}
         value={kind}
         onChange={(event) => correct(event.target.value as Kind)}
@@ -83,6 +93,7 @@ function ComponentRow({ name, kind, sourceKey }: RowProps) {
           </option>
         ))}
       </select>
+      {line && <p id={lineId}>{line}</p>}
     </li>
   )
 }

@@ -51,7 +51,6 @@ export const lookAside: Rule = (box, sketch) => {
     boxes: [{ ...box, isKindChosen: true }],
     removed: origins.map((origin) => arrowBetween(box, origin)),
     added: callers.flatMap((caller) => origins.map((origin) => arrowBetween(caller, origin))),
-    notes: origins.map((origin) => adapted(arrowName(box, origin), texts.cacheAside)),
   }
 }
 
@@ -59,7 +58,7 @@ export const settleProxy: Rule = (box, sketch) => {
   if (!isProxy(box)) return null
   const targets = targetsOf(sketch, box)
   if (targets.length === 0 || targets.some(is('cache'))) return convert(box, 'service', texts.proxyAsService)
-  return box.kind === 'load-balancer' && targets.length > 1 ? convert(box, 'gateway', texts.balancerAsGateway) : null
+  return targets.length > 1 && !box.isKindChosen ? { boxes: [{ ...box, kind: 'gateway' }] } : null
 }
 
 /** The loss of a cache is harmless only if each caller can read the data elsewhere. Otherwise it is a store. */
@@ -73,6 +72,5 @@ export const settleCache: Rule = (box, _, initial) => {
   const staysCache = box.isKindChosen
     ? callers.some(hasOrigin)
     : /cache/i.test(cluesOf(box)) && callers.every(hasOrigin)
-  if (staysCache) return { notes: [adapted(box.name, texts.cacheOfService)] }
-  return convert(box, 'database', texts.cacheAsDatabase)
+  return staysCache ? null : convert(box, 'database', texts.cacheAsDatabase)
 }

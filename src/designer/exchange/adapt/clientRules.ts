@@ -1,15 +1,6 @@
 import type { Language } from '../../../text/localizedText.ts'
 import * as texts from '../importTexts.ts'
-import {
-  adapted,
-  arrowBetween,
-  type Box,
-  reachedFrom,
-  type Sketch,
-  skipped,
-  sourcesOf,
-  targetsOf,
-} from '../sketch/sketch.ts'
+import { arrowBetween, type Box, reachedFrom, type Sketch, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
 import { applyChange, convert, is, isCallable, isDatabaseProxy, isProxy, type Rule } from './rule.ts'
 
 /** In `Gateway → Users → Database`, “Users” is a service. */
@@ -36,7 +27,6 @@ export const splitClient: Rule = (box, sketch) => {
     boxes: [box, ...others.map(clientOf)],
     removed: others.map((target) => arrowBetween(box, target)),
     added: others.map((target) => arrowBetween(clientOf(target), target)),
-    notes: [adapted(box.name, texts.splitClient)],
   }
 }
 
@@ -49,8 +39,7 @@ export function withClients(sketch: Sketch, lang: Language): Sketch {
     const suffix = entrances.length > 1 ? ` (${box.name})` : ''
     // An id chooses its node's random stream, so it must not depend on the language.
     const client: Box = { key: `\n${box.key}`, id: `users${suffix}`, name: texts.users[lang] + suffix, kind: 'client' }
-    const notes = [adapted(box.name, texts.addedClient)]
-    return applyChange(current, box, { boxes: [client, box], added: [arrowBetween(client, box)], notes })
+    return applyChange(current, box, { boxes: [client, box], added: [arrowBetween(client, box)] })
   }, sketch)
 }
 

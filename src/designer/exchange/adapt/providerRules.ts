@@ -2,18 +2,8 @@
 
 import { targetKindsOf } from '../../kinds.ts'
 import * as texts from '../importTexts.ts'
-import { mentionsVendor, namesCdn, namesThirdParty } from '../sketch/guessKind.ts'
-import {
-  adapted,
-  arrowBetween,
-  arrowName,
-  type Box,
-  type ImportNote,
-  type Sketch,
-  skipped,
-  sourcesOf,
-  targetsOf,
-} from '../sketch/sketch.ts'
+import { namesCdn, namesThirdParty } from '../sketch/guessKind.ts'
+import { arrowBetween, arrowName, type Box, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
 import { is, type Rule } from './rule.ts'
 
 export const findCdn: Rule = (box, sketch) => {
@@ -52,20 +42,4 @@ export const skipSubcontractor: Rule = (box, sketch) => {
   const callers = sourcesOf(sketch, box)
   const isBehind = callers.length > 0 && callers.every(is('third-party')) && isOutsider(box)
   return isBehind && !box.isKept ? { boxes: [], notes: [skipped(box.name, texts.behindThirdParty)] } : null
-}
-
-/** No list has every provider, so the user is told of each box of a flowchart that could be one. */
-export function assumedOwnNotes(sketch: Sketch): ImportNote[] {
-  const mayBeOutside = (box: Box) => {
-    const callers = sourcesOf(sketch, box)
-    const isLeaf = callers.length > 0 && callers.every(is('service', 'worker')) && targetsOf(sketch, box).length === 0
-    return isLeaf || isOutsider(box) || mentionsVendor(box.name)
-  }
-  return sketch.boxes
-    .filter(
-      ({ isExact, isKindChosen, replicas, software }) =>
-        !isExact && !isKindChosen && !replicas && software === undefined,
-    )
-    .filter((box) => is('gateway', 'service')(box) && mayBeOutside(box))
-    .map(({ name }) => adapted(name, texts.assumedOwn))
 }

@@ -347,9 +347,8 @@ describe('a worker', () => {
     'command: dramatiq shop.tasks, depends_on: [web, db]',
     'command: bundle exec sidekiq, env_file: .env',
   ])('shares the queue and the database of its application, and gets no users, with %s', (fields) => {
-    const { wiring, notes } = imported(compose(...APPLICATION, `jobs: { build: ., ${fields} }`))
+    const { wiring } = imported(compose(...APPLICATION, `jobs: { build: ., ${fields} }`))
     expect(wiring).toEqual(['Users > web', 'jobs > db', 'kv > jobs', 'web > db', 'web > kv'])
-    expect(notes).toContain('The worker is assumed to share it')
   })
 
   test.each([

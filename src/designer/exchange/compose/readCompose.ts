@@ -2,16 +2,7 @@
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import * as texts from '../importTexts.ts'
 import { mentionsNginx } from '../sketch/guessKind.ts'
-import {
-  ARROWS_MAX,
-  type Arrow,
-  adapted,
-  type Box,
-  type ImportNote,
-  type Kind,
-  type Sketch,
-  skipped,
-} from '../sketch/sketch.ts'
+import { ARROWS_MAX, type Arrow, type Box, type ImportNote, type Kind, type Sketch, skipped } from '../sketch/sketch.ts'
 import { addressedBy, findOutsideSettings, hasUnsetAddress } from './addresses.ts'
 import { kindOfService, productOf, reasonToSkip } from './classifyService.ts'
 import { type ComposeService, readComposeFile } from './composeFile.ts'
@@ -37,7 +28,6 @@ export function readCompose(text: string): Sketch | { readonly why: LocalizedTex
       const why = (!addressed.includes(to) && whyOrder) || whyUnreachable(from, to, services)
       if (why) ownNotes.push(skipped(subject, why))
       else arrows.push({ from: from.name, to: to.name })
-      if (!why && stores.includes(to)) ownNotes.push(adapted(subject, texts.storeOfApplication))
     }
     boxes.push({ ...boxOf(from), whySkipped: reasonToSkip(from, services), notes: ownNotes })
   }

@@ -202,24 +202,23 @@ describe('HTTP methods on arrows', () => {
       Gateway -->|${second} /book| Booking --> MySQL & Redis`)
 
   test('decide which routes write', () => {
-    const { design, notes } = gateway('GET', 'POST')
+    const { design, lines, notes } = gateway('GET', 'POST')
     const [users, booking] = ['users', 'booking'].map((id) => findComponent(design, id))
     expect(users).toHaveProperty('routes', { read: 80, booking: 50 })
     expect(users).toHaveProperty('writes', ['booking'])
     expect(booking).toMatchObject({ routes: { booking: [{ call: 'mysql', cache: 'redis' }, { call: 'mysql' }] } })
     expect(booking).not.toHaveProperty('routes.booking.1.cache')
-    expect(notes).toContain('Booking: It receives writes')
-    expect(notes).not.toMatch(/not interpreted|assumed only to read/)
+    expect(lines.Users).toContain('“booking” (38%, writing)')
+    expect(notes).toBe('')
   })
 
   test.each([
     ['POST', ['write', 'booking']],
     ['GET, PUT', ['read', 'write', 'booking']],
   ])('%s leaves the routes %j', (methods, routes) => {
-    const { design, notes } = gateway(methods, 'GET')
+    const { design } = gateway(methods, 'GET')
     expect(Object.keys(clientsOf(design)[0]?.routes ?? {})).toEqual(routes)
     expect(clientsOf(design)[0]?.writes).toEqual(['write'])
-    expect(notes).not.toContain('assumed only to read')
   })
 
   test('between two services, only decide that call', () => {
@@ -243,7 +242,7 @@ describe('HTTP methods on arrows', () => {
   test('apply to the end that is called, on a link without a direction', () => {
     const { design, notes } = chart('API <-->|GET| User')
     expect(clientsOf(design)[0]?.writes).toEqual([])
-    expect(notes).toMatch(/^API: Its requests only read[^\n]*$/)
+    expect(notes).toBe('')
   })
 
   test.each([

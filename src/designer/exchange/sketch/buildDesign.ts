@@ -13,24 +13,12 @@ import { link } from '../../editing/links.ts'
 import { watchNewBacklog } from '../../editing/objectives.ts'
 import { reaches } from '../../editing/reach.ts'
 import { reroute } from '../../editing/reroute.ts'
-import { receivedRoutes } from '../../editing/routes.ts'
-import { assumedOwnNotes } from '../adapt/providerRules.ts'
-import { is, isProxy } from '../adapt/rule.ts'
+import { isProxy } from '../adapt/rule.ts'
 import * as texts from '../importTexts.ts'
 import { applyAccess } from './applyAccess.ts'
 import { namesSender } from './guessKind.ts'
-import { assumedCallNotes, assumedReadNotes, callOnWritesOnly, withPublishingAsWrites } from './guessRoutes.ts'
-import {
-  adapted,
-  arrowName,
-  type Box,
-  cluesOf,
-  type ImportNote,
-  type Sketch,
-  skipped,
-  sourcesOf,
-  targetsOf,
-} from './sketch.ts'
+import { callOnWritesOnly, withPublishingAsWrites } from './guessRoutes.ts'
+import { adapted, arrowName, type Box, cluesOf, type ImportNote, type Sketch, skipped, targetsOf } from './sketch.ts'
 
 /** Requests per second, shared among the clients. The default capacities can serve it. */
 const TOTAL_RATE = 50
@@ -60,29 +48,18 @@ export function buildDesign(sketch: Sketch): EditResult & { readonly notes: read
     if (policies) notes.push(adapted(arrowName(from, to), texts.nextServer))
     design = editConnection(watchNewBacklog(result.design, design), idOf(from), idOf(to), policies ?? {})
   }
-  const guessed = sketch.boxes.filter(({ isExact }) => !isExact)
   // A name suggests that only writes call a service, unless its arrows say that it is read.
-  const senders = guessed.filter(
-    (box) => box.kind === 'service' && namesSender(cluesOf(box)) && (box.access ?? 'write') === 'write',
+  const senders = sketch.boxes.filter(
+    (box) => !box.isExact && box.kind === 'service' && namesSender(cluesOf(box)) && (box.access ?? 'write') === 'write',
   )
   design = withPublishingAsWrites(design)
-  const knownRoutes: string[] = []
   for (const box of sketch.boxes) {
-    if (!box.access) continue
-    const applied = applyAccess(design, idOf(box), box.access)
-    const why = box.access === 'read' ? texts.readsByMethod : texts.writesByMethod
-    notes.push(applied ? adapted(box.name, why) : skipped(box.name, texts.methodsNotApplied))
+    const applied = box.access ? applyAccess(design, idOf(box), box.access) : design
+    if (!applied) notes.push(skipped(box.name, texts.methodsNotApplied))
     design = applied ?? design
-    if (applied && !sourcesOf(sketch, box).some(is('service', 'worker')))
-      knownRoutes.push(...receivedRoutes(design, idOf(box)))
   }
   design = senders.map(idOf).reduce(callOnWritesOnly, design)
-  notes.push(
-    ...unreachedNotes(design),
-    ...assumedReadNotes(design, knownRoutes),
-    ...assumedCallNotes(design, guessed.map(idOf)),
-    ...assumedOwnNotes(sketch),
-  )
+  notes.push(...unreachedNotes(design))
   const counted = sketch.boxes.filter(({ replicas }) => replicas).map((box) => componentPlace(idOf(box)))
   return { ...checkEdit(markGuesses(design, (place, field) => field === 'replicas' && counted.includes(place))), notes }
 }

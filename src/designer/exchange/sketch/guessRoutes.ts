@@ -1,12 +1,10 @@
-// An imported file says who calls whom, but not for which requests. This guesses it, and tells the user.
+// An imported file says who calls whom, but not for which requests. This guesses it.
 import type { Client, Design } from '../../design.ts'
-import { clientsOf, displayName, findComponent } from '../../document/wiring.ts'
+import { clientsOf } from '../../document/wiring.ts'
 import { editComponent, mapRoutes, mapSteps, targetOf } from '../../editing/changes.ts'
-import { servedRoutes, servedSteps } from '../../editing/defaultSteps.ts'
+import { servedRoutes } from '../../editing/defaultSteps.ts'
 import { reroute } from '../../editing/reroute.ts'
 import { isWriteRoute, STARTING_ROUTES } from '../../editing/routes.ts'
-import * as texts from '../importTexts.ts'
-import { adapted, type ImportNote } from './sketch.ts'
 
 /** A gateway gives each of its targets a route, and the file does not say which of them write. One that publishes does. */
 export function withPublishingAsWrites(design: Design): Design {
@@ -18,11 +16,6 @@ export function withPublishingAsWrites(design: Design): Design {
     const writes = [...client.writes, ...addedRoutes(client).filter(publishes)]
     return editComponent(edited, client.id, { writes })
   }, design)
-}
-
-export function assumedReadNotes(design: Design, knownRoutes: readonly string[]): ImportNote[] {
-  const routes = new Set(clientsOf(design).flatMap(addedRoutes))
-  return [...routes].filter((route) => !knownRoutes.includes(route)).map((route) => adapted(route, texts.assumedRead))
 }
 
 function addedRoutes({ routes, writes }: Client): string[] {
@@ -39,17 +32,4 @@ export function callOnWritesOnly(design: Design, target: string): Design {
     )
   })
   return reroute({ ...design, components }, design)
-}
-
-/** Says which requests of a service reach each of these targets. For a database or a cache, that goes without saying. */
-export function assumedCallNotes(design: Design, targets: readonly string[]): ImportNote[] {
-  return design.connections.flatMap(({ from, to }) => {
-    const [caller, target] = [findComponent(design, from), findComponent(design, to)]
-    if (caller?.kind !== 'service' || !target || !targets.includes(to)) return []
-    if (!['service', 'third-party', 'queue'].includes(target.kind)) return []
-    const routes = servedSteps(design, caller).flatMap(({ route, step }) => (targetOf(step) === to ? route : []))
-    const isOnWrites = routes.every((route) => isWriteRoute(design, route))
-    const subject = `${displayName(design, from)} → ${displayName(design, to)}`
-    return adapted(subject, isOnWrites ? texts.assumedOnWrites : texts.assumedOnAllRoutes)
-  })
 }
