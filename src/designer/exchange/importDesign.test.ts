@@ -27,6 +27,7 @@ test.each([
     'Nginx > api, User > Nginx',
     'Nginx → api: A failed call is retried',
   ],
+  ['User --> a --> Cache & Memcached --> DB', 'User > a, a > Cache, a > DB', 'a → Memcached: A read goes through only'],
   ['User --> a --> Monitoring', 'User > a', 'Monitoring: Monitoring'],
   ['User --> a --> b@{ shape: comment }', 'User > a', 'b: Annotations'],
   ['User --> j@{ shape: junction } --> a', 'User > a', 'j: Annotations'],

@@ -85,6 +85,10 @@ export const workerStartOrder: LocalizedText = {
   en: 'A worker that depends on its application is assumed only to start after it, and not to call it.',
   fr: 'Un worker qui dépend de son application est supposé démarrer après elle, sans l’appeler.',
 }
+export const proxyOnlyForwards: LocalizedText = {
+  en: 'A proxy is assumed only to forward requests, and not to use the databases, caches or queues of the services behind it.',
+  fr: 'Un proxy est supposé transmettre les requêtes, sans utiliser les bases, les caches ni les files des services qu’il dessert.',
+}
 export const callToWorker: LocalizedText = {
   en: 'A worker is assumed to get all its work from its queue. If it mainly serves these calls, change its kind to service.',
   fr: 'Un worker est supposé recevoir tout son travail de sa file. S’il sert surtout ces appels, choisissez le type « service ».',
@@ -153,6 +157,10 @@ export const cycle: LocalizedText = {
 export const storeCallsNothing: LocalizedText = {
   en: 'Databases and caches make no calls. To model replication, raise their number of replicas.',
   fr: 'Les bases de données et les caches n’émettent aucun appel. Pour modéliser la réplication, augmentez leur nombre de réplicas.',
+}
+export const secondCache: LocalizedText = {
+  en: 'A read goes through only one cache, and this caller already has one. If this one holds data of its own, such as sessions, change its kind to database.',
+  fr: 'Une lecture ne passe que par un cache, et cet appelant en a déjà un. Si celui-ci contient ses propres données, comme des sessions, choisissez le type « base de données ».',
 }
 export const thirdPartyCallsNothing: LocalizedText = {
   en: 'A third party makes no calls. To model its webhooks, add a client.',

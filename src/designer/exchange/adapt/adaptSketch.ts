@@ -3,6 +3,7 @@ import type { Language } from '../../../text/localizedText.ts'
 import type { Sketch } from '../sketch/sketch.ts'
 import {
   lookAside,
+  orderTargets,
   readFromStore,
   settleCache,
   settlePooler,
@@ -46,6 +47,7 @@ export function adaptSketch(sketch: Sketch, lang: Language): Sketch {
     skipSubcontractor,
     settleProxy,
     settleCache,
+    orderTargets,
     splitClient,
   ]
   return [findCdn, splitQueue].reduce(applyRule, withClients(rules.reduce(applyRule, sketch), lang))

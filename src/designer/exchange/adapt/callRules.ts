@@ -1,6 +1,16 @@
 import * as texts from '../importTexts.ts'
 import { namesPooler } from '../sketch/guessKind.ts'
-import { adapted, arrowBetween, arrowName, type Box, cluesOf, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
+import {
+  adapted,
+  arrowBetween,
+  arrowName,
+  type Box,
+  cluesOf,
+  reachedFrom,
+  skipped,
+  sourcesOf,
+  targetsOf,
+} from '../sketch/sketch.ts'
 import { convert, is, isCallable, isDatabaseProxy, isProxy, type Rule } from './rule.ts'
 
 /** A container that is called `storage` or `queue` is no store if it depends on others. */
@@ -59,6 +69,19 @@ export const settleProxy: Rule = (box, sketch) => {
   const targets = targetsOf(sketch, box)
   if (targets.length === 0 || targets.some(is('cache'))) return convert(box, 'service', texts.proxyAsService)
   return targets.length > 1 && !box.isKindChosen ? { boxes: [{ ...box, kind: 'gateway' }] } : null
+}
+
+/** A gateway's first target gets the main routes, so it should be one that has data, or at least one that calls something. */
+export const orderTargets: Rule = (box, sketch) => {
+  if (box.kind !== 'gateway') return null
+  const behind = { ...sketch, arrows: sketch.arrows.filter(({ to }) => to !== box.key) }
+  const rank = (target: Box) => {
+    const called = reachedFrom(behind, target).slice(1)
+    return called.some(is('database')) ? 0 : called.length > 0 ? 1 : 2
+  }
+  const targets = targetsOf(sketch, box).toSorted((a, b) => rank(a) - rank(b))
+  const arrows = targets.map((target) => arrowBetween(box, target))
+  return { removed: arrows, added: arrows }
 }
 
 /** The loss of a cache is harmless only if each caller can read the data elsewhere. Otherwise it is a store. */

@@ -8,7 +8,7 @@ type Setting = readonly [name: string, value: string]
 const settingsOf = ({ environment, command }: ComposeService): Setting[] => [...environment, ['command', command]]
 
 export function addressedBy(caller: ComposeService, services: readonly ComposeService[]): ComposeService[] {
-  const hosts = new Set(settingsOf(caller).flatMap((setting) => hostsIn(setting, ADDRESS_VARIABLE)))
+  const hosts = new Set(settingsOf(caller).flatMap((setting) => hostsIn(caller, setting, ADDRESS_VARIABLE)))
   return services.filter((service) => service.hosts.some((host) => hosts.has(host)) || isLabelledFor(caller, service))
 }
 
@@ -16,7 +16,9 @@ export function addressedBy(caller: ComposeService, services: readonly ComposeSe
 export function findOutsideSettings(caller: ComposeService, services: readonly ComposeService[]): string[] {
   const isOutside = (host: string) => !LOCAL_HOST.test(host) && !services.some(({ hosts }) => hosts.includes(host))
   return settingsOf(caller).flatMap(([name, value]) => {
-    const hosts = hostsIn([name, value.replace(FILE_URL, '')], HOST_VARIABLE).filter((host) => HOST_NAME.test(host))
+    const hosts = hostsIn(caller, [name, value.replace(FILE_URL, '')], HOST_VARIABLE).filter((host) =>
+      HOST_NAME.test(host),
+    )
     return (hosts.length > 0 ? hosts.some(isOutside) : mentionsVendor(name)) ? name : []
   })
 }
@@ -37,10 +39,11 @@ const LOCAL_HOST = /^(?:(?:.*\.)?localhost|127\.[\d.]+|0\.0\.0\.0)$/
 const FILE_URL = /\b(?:file|unix|sqlite\w*):\S*/gi
 
 /** In lower case. A bare word counts only in a variable that holds an address: `POSTGRES_USER=postgres` names no host. */
-function hostsIn([variable, value]: Setting, addressVariable: RegExp): string[] {
+function hostsIn({ linkAliases }: ComposeService, [variable, value]: Setting, addressVariable: RegExp): string[] {
   if (CALLERS_VARIABLE.test(variable)) return []
   const withoutCredentials = value.replace(/\/\/[^\s/]*@/g, '//')
   const addressed = [...withoutCredentials.matchAll(HOST)].map(([, inUrl, beforePort]) => inUrl ?? beforePort ?? '')
   const bare = value.split(/[\s,;"']+/).map((word) => word.replace(/:$/, ''))
-  return [...addressed, ...(addressVariable.test(variable) ? bare : [])].map((host) => host.toLowerCase())
+  const hosts = [...addressed, ...(addressVariable.test(variable) ? bare : [])].map((host) => host.toLowerCase())
+  return hosts.map((host) => linkAliases.get(host) ?? host)
 }

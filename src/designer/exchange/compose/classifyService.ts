@@ -34,19 +34,21 @@ export function reasonToSkip(service: ComposeService, all: readonly ComposeServi
   return isDeployedAsJob || isAwaited || (!hasPorts && (isJob(name) || runsOnce(service, all))) ? texts.job : undefined
 }
 
-/** A server may be left without restarts too, so it must be the exception in its file, and nothing may call it. */
+/** `no` is the default, so it marks a job only if another application lacks it, and nothing needs the service. */
 function runsOnce(service: ComposeService, all: readonly ComposeService[]): boolean {
-  if (!service.isNeverRestarted || all.every(({ isNeverRestarted }) => isNeverRestarted)) return false
+  if (!service.isNeverRestarted || kindOfService(service) === 'worker') return false
   const others = all.filter((other) => other !== service)
-  const dependents = others.filter(({ dependencies }) => dependencies.includes(service.name))
-  const isCalled =
-    others.some((other) => addressedBy(other, [service]).length > 0) ||
-    dependents.some((other) => productOf(service) !== undefined || PROXIES.includes(kindOfService(other)))
-  return !isCalled && kindOfService(service) !== 'worker'
+  return (
+    others.some((other) => !other.isNeverRestarted && !isStore(other)) &&
+    !others.some((other) => other.dependencies.includes(service.name) || addressedBy(other, [service]).length > 0)
+  )
 }
 
-const PROXIES: readonly Kind[] = ['gateway', 'load-balancer']
+const PROXIES: readonly (Kind | undefined)[] = ['gateway', 'load-balancer']
 const STORES: readonly (Kind | undefined)[] = ['cache', 'database', 'queue']
+
+export const isProxy = (service: ComposeService): boolean => PROXIES.includes(kindOfService(service))
+export const isStore = (service: ComposeService): boolean => STORES.includes(kindOfService(service))
 
 /** The kind of the product that a service runs. An image such as `kafka-consumer` or `postgres-api` only uses one. */
 export function productOf({ image }: ComposeService): Kind | undefined {
@@ -62,6 +64,8 @@ export function kindOfService(service: ComposeService): Kind {
   const named = kindOfName(name)
   if (product) return product === 'cache' && STORES.includes(named) ? (named ?? product) : product
   if (WORKER_COMMAND.test(command)) return 'worker'
+  const program = kindOfProduct(lastPart(command.split(' ')[0] ?? ''))
+  if (program && PROXIES.includes(program)) return program
   if (isScheduler(service)) return 'service'
   if (/worker$/i.test(name) && !service.hasPorts) return 'worker'
   return named === undefined || named === 'client' ? 'service' : named

@@ -346,6 +346,7 @@ describe('a worker', () => {
     'command: php artisan horizon, depends_on: [web, kv]',
     'command: dramatiq shop.tasks, depends_on: [web, db]',
     'command: bundle exec sidekiq, env_file: .env',
+    'command: celery worker, depends_on: [kv]',
   ])('shares the queue and the database of its application, and gets no users, with %s', (fields) => {
     const { wiring } = imported(compose(...APPLICATION, `jobs: { build: ., ${fields} }`))
     expect(wiring).toEqual(['Users > web', 'jobs > db', 'kv > jobs', 'web > db', 'web > kv'])
@@ -369,6 +370,35 @@ describe('a worker', () => {
     expect(kinds).toMatchObject({ kv: 'queue', jobs: 'worker' })
     expect(wiring).toEqual(expect.arrayContaining(['web > kv', 'kv > jobs', 'jobs > db']))
     expect(notes).toContain(`${caller} → jobs: A worker is assumed to get all its work from its queue`)
+  })
+
+  test.each([
+    ['image: shop:2', 'image: shop:2', true],
+    ['build: ., image: shop', 'image: shop', true],
+    ['build: .', 'build: { context: ./, dockerfile: Dockerfile }', true],
+    ['build: ./shop/', 'build: shop', true],
+    ['build: .', 'build: { context: ., dockerfile: Dockerfile.jobs }', false],
+    ['build: ./shop', 'image: shop', false],
+  ])('uses the database of an application with {%s}, if it has {%s}: %s', (web, jobs, isShared) => {
+    const { wiring } = withQueue(
+      `admin: { ${web} }`,
+      `web: { ${web}, links: [db, mq] }`,
+      `worker: { ${jobs}, links: [mq] }`,
+      'db:',
+    )
+    expect(wiring.includes('worker > db')).toBe(isShared)
+  })
+
+  test('shares the pooler of its application, and keeps a database of its own', () => {
+    const linesWith = (links: string) =>
+      withQueue(
+        'web: { build: ., links: [pgbouncer, mq] }',
+        `worker: { build: ., links: [${links}] }`,
+        'pgbouncer: { links: [db] }',
+        'db:',
+      ).lines
+    expect(linesWith('mq').worker).toMatch(/\), calls pgbouncer$/)
+    expect(linesWith('mq, db').worker).toMatch(/\), queries db \(database\)$/)
   })
 
   test('is called again once the user makes it a service', () => {
@@ -447,9 +477,9 @@ describe('a service that is never restarted', () => {
   test.each([
     ['', 'restart: "no"'],
     ['', 'restart: no'],
+    ['depends_on: { task: { condition: service_completed_successfully } }', 'restart: no'],
     ['', 'deploy: { restart_policy: { condition: none } }'],
     ['', 'restart: "no", image: postgres, command: psql'],
-    ['depends_on: [task]', 'restart: "no"'],
   ])('is a one-off job, beside {%s} and with {%s}', (web, task) => {
     const { wiring, notes } = importWith(web, task)
     expect(wiring).toEqual(['Users > web', 'web > mq'])
@@ -460,15 +490,17 @@ describe('a service that is never restarted', () => {
     ['', 'ports: [81]'],
     ['', 'command: celery worker'],
     ['environment: [TASK_HOST=task]', ''],
-    ['depends_on: [task]', 'image: postgres'],
-    ['depends_on: [task], image: nginx', ''],
+    ['depends_on: [task]', ''],
+    ['depends_on: { task: { condition: service_healthy } }', ''],
   ])('is kept, beside {%s} and with {%s}', (web, task) => {
     expect(importWith(web, `restart: "no", ${task}`).kinds).toHaveProperty('task')
   })
 
-  test('is kept if all the others are like it', () => {
-    const { wiring } = imported(compose('web: { restart: "no", links: [api] }', 'api: { restart: "no" }'))
-    expect(wiring).toEqual(['Users > web', 'web > api'])
+  test('is kept if all the other applications are like it', () => {
+    const { wiring } = imported(
+      compose('web: { restart: "no", links: [api] }', 'api: { restart: "no", links: [db] }', 'db:'),
+    )
+    expect(wiring).toEqual(['Users > web', 'api > db', 'web > api'])
   })
 })
 
@@ -496,4 +528,68 @@ test.each([
 
 test('an outside address in a command is listed too', () => {
   expect(imported(compose('api: { command: "serve --rates https://example.org" }')).notes).toContain('api.command: ')
+})
+
+describe('settings that services share', () => {
+  const SHARED = 'image: acme/desk, environment: [DB_HOST=db, CACHE_HOST=kv, APP_HOST=app, FRONT_HOST=front]'
+  const wiringWith = (...services: string[]) =>
+    imported(compose(`app: { ${SHARED} }`, 'db:', 'kv: { image: redis }', ...services)).wiring
+
+  test.each([
+    ['desk-nginx', 'depends_on: [app]'],
+    ['desk-nginx', ''],
+    ['desk-nginx', 'depends_on: [db, kv]'],
+    ['desk-nginx', 'depends_on: [app, db, kv]'],
+    ['front', 'command: /bin/start-nginx, depends_on: [app]'],
+  ])('do not make the proxy %s with {%s} do more than forward', (name, fields) => {
+    const wiring = wiringWith(`${name}: { ${SHARED}, ports: [80], ${fields} }`)
+    expect(wiring).toEqual([`Users > ${name}`, 'app > db', 'app > kv', `${name} > app`])
+  })
+
+  test('do not make a worker call its application', () => {
+    expect(wiringWith(`worker: { ${SHARED}, depends_on: [app] }`)).not.toContain('worker > app')
+  })
+
+  test('still lead a pooler to its database', () => {
+    const text = compose(
+      'app: { links: [pgbouncer], environment: [DB_HOST=db] }',
+      'pgbouncer: { environment: [DB_HOST=db] }',
+      'db:',
+    )
+    expect(imported(text).wiring).toContain('pgbouncer > db')
+  })
+})
+
+test.each([
+  ['wall: {}', 'site: { links: [db] }'],
+  ['wall: { links: [auth] }', 'site: { links: [db] }'],
+  ['wall: { links: [edge] }', 'site: { links: [db] }'],
+  ['wall: { image: minio }', 'site: { links: [db] }'],
+  ['wall: {}', 'site: { links: [auth] }'],
+])('beside “%s”, reads and writes go to “%s”', (wall, site) => {
+  const { lines } = imported(
+    compose('edge: { image: nginx, ports: [80], links: [wall, site] }', wall, site, 'auth:', 'db:'),
+  )
+  expect(lines.edge).toMatch(/^forwards “read” and “write” to site; forwards “wall” to wall/)
+})
+
+test('a second cache adds no second read, and can be made a database', () => {
+  const text = compose('shop: { links: [db, kv, pages] }', 'db:', 'kv: { image: redis }', 'pages: { image: memcached }')
+  const { lines, notes } = imported(text)
+  expect(lines.shop).toMatch(/^for “read”, reads from db \(database\) through pages \(cache\);/)
+  expect(notes).toContain('shop → kv: A read goes through only one cache')
+  expect(imported(text, { kinds: new Map([['kv', 'database']]) }).wiring).toContain('shop > kv')
+})
+
+test('the alias of a link names its service, only for the service that has the link', () => {
+  const { wiring, notes } = imported(
+    compose(
+      'web: { links: ["db:Database", "db:search"], environment: [DB_HOST=database, SEARCH_HOST=search] }',
+      'admin: { environment: [DB_HOST=database] }',
+      'search:',
+      'db:',
+    ),
+  )
+  expect(wiring).toEqual(['Users > web', 'web > db'])
+  expect(notes.match(/^.*(?=: This setting seems)/gm)).toEqual(['admin.DB_HOST'])
 })

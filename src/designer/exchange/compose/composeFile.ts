@@ -12,6 +12,8 @@ export interface ComposeService {
   readonly image: string
   /** The folder, the Dockerfile and the stage from which it is built. */
   readonly build: string
+  /** Its image's name and its normalised build. Two services that have one of them in common run the same code. */
+  readonly code: readonly string[]
   readonly command: string
   readonly profiles: readonly string[]
   /** Such as `host`, `none` or `service:vpn`. If there is one, it replaces the networks. */
@@ -20,6 +22,8 @@ export interface ComposeService {
   /** The names under which other services can reach it, in lower case, which DNS does not tell from upper case. */
   readonly hosts: readonly string[]
   readonly dependencies: readonly string[]
+  /** The service behind each alias of its `links`, in lower case. */
+  readonly linkAliases: ReadonlyMap<string, string>
   /** The dependencies that must have finished before it starts. */
   readonly awaitedJobs: readonly string[]
   /** The values may be secrets. They are only searched for hosts, and never reach a design or a message. */
@@ -82,6 +86,9 @@ function layersOf(name: string, definitions: Fields, seen: readonly string[]): F
   return [...layersOf(service, definitions, [...seen, name]), own]
 }
 
+/** `./api/ Dockerfile` and `api` are the same build. */
+const DEFAULT_BUILD_PARTS = /(?<!\S)(?:\.\/|(?:\.|Dockerfile)(?!\S))|\/(?!\S)/g
+
 function readService(name: string, layers: readonly Fields[], declaredNetworks: Fields): ComposeService {
   const fields: Fields = Object.assign({}, ...layers)
   const merged = (field: string) => [...new Map(layers.flatMap((layer) => entriesOf(layer[field])))]
@@ -92,11 +99,15 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
   const labels = [...merged('labels'), ...entriesOf(deploy.get('labels'))]
   const networks = merged('networks').map(([network]) => network)
   const { context = fields.build, dockerfile, target } = fieldsOf(fields.build)
-  const image = fields.build ? '' : textOf(fields.image).replace(/@.*|:[^/]*$/g, '')
+  const imageName = textOf(fields.image).replace(/@.*|:[^/]*$/g, '')
+  const image = fields.build ? '' : imageName
+  const build = listOf([context, dockerfile, target]).join(' ').trim()
+  const links = merged('links').map(([link]) => link.toLowerCase().split(':'))
   return {
     name,
     image,
-    build: listOf([context, dockerfile, target]).join(' ').trim(),
+    build,
+    code: [imageName, fields.build ? `/${build.replace(DEFAULT_BUILD_PARTS, '').trim()}` : ''].filter(Boolean),
     profiles: listOf(fields.profiles),
     networkMode: textOf(fields.network_mode),
     networks: (networks.length > 0 ? networks : ['default']).map(
@@ -107,6 +118,7 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
       .filter(Boolean)
       .map((host) => host.toLowerCase()),
     dependencies: [...dependsOn, ...merged('links')].map(([service]) => service.replace(/:.*/, '')),
+    linkAliases: new Map(links.map(([service = '', alias = service]) => [alias, service])),
     awaitedJobs: dependsOn.flatMap(([job, options]) =>
       fieldsOf(options).condition === 'service_completed_successfully' ? [job] : [],
     ),

@@ -4,7 +4,7 @@ import * as texts from '../importTexts.ts'
 import { mentionsNginx } from '../sketch/guessKind.ts'
 import { ARROWS_MAX, type Arrow, type Box, type ImportNote, type Kind, type Sketch, skipped } from '../sketch/sketch.ts'
 import { addressedBy, findOutsideSettings, hasUnsetAddress } from './addresses.ts'
-import { kindOfService, productOf, reasonToSkip } from './classifyService.ts'
+import { isProxy, isStore, kindOfService, productOf, reasonToSkip } from './classifyService.ts'
 import { type ComposeService, readComposeFile } from './composeFile.ts'
 import { isLabelledFor, whyUnreachable } from './reachability.ts'
 import { borrowedBy } from './workerWiring.ts'
@@ -15,18 +15,26 @@ export function readCompose(text: string): Sketch | { readonly why: LocalizedTex
   const { name, services, notes } = file
   const boxes: Box[] = []
   const arrows: Arrow[] = []
-  const usedBy = new Map(services.map((service) => [service, findUsed(service, services)]))
+  const addressedByOwn = findOwnAddressees(services)
+  const used = new Map(services.map((from) => [from, findUsed(from, services, addressedByOwn.get(from) ?? [])]))
+  const usedBy = (service: ComposeService) => used.get(service) ?? []
   for (const from of services) {
     const ownNotes = unreadParts(from, services)
-    const addressed = addressedBy(from, services)
-    const { applications, stores } = borrowedBy(from, services, (service) => usedBy.get(service) ?? [])
-    for (const to of [...(usedBy.get(from) ?? []), ...stores]) {
-      const subject = `${from.name} → ${to.name}`
-      const whyOrder = applications.includes(to)
-        ? texts.workerStartOrder
-        : isQueueWorker(to, services) && texts.startOrder
-      const why = (!addressed.includes(to) && whyOrder) || whyUnreachable(from, to, services)
-      if (why) ownNotes.push(skipped(subject, why))
+    const { applications, stores } = borrowedBy(from, services, usedBy)
+    const behindProxy = isProxy(from)
+      ? usedBy(from)
+          .filter((to) => !isStore(to))
+          .flatMap(usedBy)
+      : []
+    const whyNoCall = (to: ComposeService) => {
+      if (addressedByOwn.get(from)?.includes(to)) return undefined
+      if (applications.includes(to)) return texts.workerStartOrder
+      if (behindProxy.includes(to) && isStore(to)) return texts.proxyOnlyForwards
+      return isQueueWorker(to, services) ? texts.startOrder : undefined
+    }
+    for (const to of [...usedBy(from), ...stores]) {
+      const why = whyNoCall(to) ?? whyUnreachable(from, to, services)
+      if (why) ownNotes.push(skipped(`${from.name} → ${to.name}`, why))
       else arrows.push({ from: from.name, to: to.name })
     }
     boxes.push({ ...boxOf(from), whySkipped: reasonToSkip(from, services), notes: ownNotes })
@@ -67,11 +75,26 @@ function boxOf(service: ComposeService): Box {
   }
 }
 
-function findUsed(from: ComposeService, services: readonly ComposeService[]): ComposeService[] {
-  const addressed = addressedBy(from, services)
-  return services.filter(
-    (to) => to !== from && (addressed.includes(to) || from.dependencies.includes(to.name)) && !isLabelledFor(to, from),
+/** Leaves out the settings that services of different kinds share, as through a YAML anchor. */
+function findOwnAddressees(services: readonly ComposeService[]): Map<ComposeService, ComposeService[]> {
+  const kinds = new Map<string, Set<Kind>>()
+  for (const service of services) {
+    const kind = kindOfService(service)
+    for (const key of service.environment.map(String)) kinds.set(key, new Set(kinds.get(key)).add(kind))
+  }
+  const isOwn = (setting: readonly string[]) => kinds.get(String(setting))?.size === 1
+  return new Map(
+    services.map((one) => [one, addressedBy({ ...one, environment: one.environment.filter(isOwn) }, services)]),
   )
+}
+
+/** An address in a shared setting may be meant for another service, so it yields to other evidence. */
+function findUsed(from: ComposeService, all: readonly ComposeService[], own: readonly ComposeService[]) {
+  const others = all.filter((to) => to !== from && !isLabelledFor(to, from))
+  const stated = others.filter((to) => own.includes(to) || from.dependencies.includes(to.name))
+  if (isProxy(from) && !stated.every(isStore)) return stated
+  const shared = addressedBy(from, others).filter(({ dependencies }) => !dependencies.includes(from.name))
+  return others.filter((to) => stated.includes(to) || shared.includes(to))
 }
 
 /** Without a broker, a “worker” can only get its work from those that depend on it. */

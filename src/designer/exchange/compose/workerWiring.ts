@@ -1,6 +1,6 @@
 // A background worker often lists only its application as a dependency, or nothing, and reads the address of the broker
 // from settings that the two share. This finds what it uses all the same.
-import { mayHoldJobs } from '../sketch/guessKind.ts'
+import { mayHoldJobs, namesPooler } from '../sketch/guessKind.ts'
 import { kindOfService } from './classifyService.ts'
 import type { ComposeService } from './composeFile.ts'
 
@@ -23,15 +23,15 @@ export function borrowedBy(worker: ComposeService, all: readonly ComposeService[
   const twins = [...awaited, ...services].filter((other) => runSameCode(worker, other))
   const applications = [...twins, ...awaited.filter((other) => !hasBroker && findBroker(findUsed(other)))]
   const broker = hasBroker ? undefined : applications.map((other) => findBroker(findUsed(other))).find(Boolean)
-  const isWiredAlone = own.some(isDatabase) || (hasBroker && !twins.some((twin) => awaited.includes(twin)))
-  const databases = isWiredAlone ? [] : twins.slice(0, 1).flatMap(findUsed).filter(isDatabase)
-  return { applications, stores: broker ? [broker, ...databases] : databases }
+  const databases = [worker, ...twins].map((one) => findUsed(one).filter(isDatabase)).find(({ length }) => length > 0)
+  const stores = [broker ?? [], databases ?? []].flat().filter((store) => !own.includes(store))
+  return { applications, stores }
 }
 
-const isDatabase = (service: ComposeService) => kindOfService(service) === 'database'
+const isDatabase = (service: ComposeService) =>
+  kindOfService(service) === 'database' || namesPooler(`${service.name} ${service.image}`)
 
-const runSameCode = (a: ComposeService, b: ComposeService) =>
-  (a.image || a.build) !== '' && a.image === b.image && a.build === b.build
+const runSameCode = (a: ComposeService, b: ComposeService) => a.code.some((code) => b.code.includes(code))
 
 /** A queue comes first, and a Redis that is called a cache last. */
 function findBroker(services: readonly ComposeService[]): ComposeService | undefined {

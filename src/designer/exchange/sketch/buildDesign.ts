@@ -3,11 +3,12 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { Component, Connection, Design } from '../../design.ts'
 import { componentPlace, markGuesses } from '../../document/guesses.ts'
 import * as schema from '../../document/schema.ts'
-import { clientsOf } from '../../document/wiring.ts'
-import { editComponent, editConnection, findConnection } from '../../editing/changes.ts'
+import { clientsOf, findComponent } from '../../document/wiring.ts'
+import { editComponent, editConnection, findConnection, isCaller } from '../../editing/changes.ts'
 import { checkEdit, type EditResult } from '../../editing/checkEdit.ts'
 import { addComponent } from '../../editing/components.ts'
 import { connect } from '../../editing/connections.ts'
+import { servedSteps, targetToCache } from '../../editing/defaultSteps.ts'
 import { emptyDesign } from '../../editing/emptyDesign.ts'
 import { link } from '../../editing/links.ts'
 import { watchNewBacklog } from '../../editing/objectives.ts'
@@ -36,9 +37,10 @@ export function buildDesign(sketch: Sketch): EditResult & { readonly notes: read
   let design = withComponents(sketch)
   const idOf = (box: Box) => design.components[sketch.boxes.indexOf(box)]?.id ?? ''
   const arrows = sketch.boxes.flatMap((from) => targetsOf(sketch, from).map((to) => ({ from, to })))
-  // Caches come last, when it is known which of their caller's targets leads to a database.
-  for (const { from, to } of arrows.toSorted((a, b) => Number(a.to.kind === 'cache') - Number(b.to.kind === 'cache'))) {
-    const why = reasonToSkip(from, reaches(design, idOf(to), idOf(from), 'calls-and-messages'))
+  // Caches come last, when it is known which of their caller's targets leads to a database. Redis may be a store too.
+  const rank = (to: Box) => (to.kind !== 'cache' ? 0 : /cache/i.test(cluesOf(to)) ? 1 : 2)
+  for (const { from, to } of arrows.toSorted((a, b) => rank(a.to) - rank(b.to))) {
+    const why = reasonToSkip(design, from, idOf(from), idOf(to))
     const result = why ? { why } : connectAsDrawn(design, idOf(from), idOf(to))
     if ('why' in result) {
       notes.push(skipped(arrowName(from, to), result.why))
@@ -97,10 +99,20 @@ function unreachedNotes(design: Design): ImportNote[] {
     .map(({ id, name = id }) => ({ kind: 'unreached', subject: name, why: texts.unreached }))
 }
 
-function reasonToSkip({ kind, isExact }: Box, closesLoop: boolean): LocalizedText | undefined {
+function reasonToSkip(design: Design, { kind, isExact }: Box, from: string, to: string): LocalizedText | undefined {
   if (kind === 'cache' || kind === 'database') return texts.storeCallsNothing
   if (kind === 'third-party') return texts.thirdPartyCallsNothing
-  return closesLoop && !isExact ? texts.cycle : undefined
+  if (isExact) return undefined
+  if (reaches(design, to, from, 'calls-and-messages')) return texts.cycle
+  return findComponent(design, to)?.kind === 'cache' && cachesEveryTarget(design, from) ? texts.secondCache : undefined
+}
+
+/** One more cache would then add a second read of the same target. */
+function cachesEveryTarget(design: Design, id: string): boolean {
+  const caller = findComponent(design, id)
+  if (!isCaller(caller)) return false
+  const target = targetToCache(design, caller)
+  return servedSteps(design, caller).some(({ step }) => 'call' in step && step.call === target && step.cache)
 }
 
 /** On the canvas, a new line may be turned round or replace another. An import must add this connection and no other. */
