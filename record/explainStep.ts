@@ -1,5 +1,5 @@
 // Shows a story's step under a voice that explains it in full. The picture moves when the voice asks the viewer to watch,
-// and again whenever it would rest for long.
+// and then rests on the end of the step, which is what the explanation is about.
 import type { Page } from '@playwright/test'
 import { leadInDelayMs } from '../src/runs/walkthroughs/stepTiming.ts'
 import { flightsBetween } from '../src/session/playback/flights.ts'
@@ -8,21 +8,18 @@ import type { Language } from '../src/text/localizedText.ts'
 import type { Camera } from './camera.ts'
 import { splitLeadIn } from './leadIn.ts'
 import type { Narrator } from './narrator.ts'
-import { coverHeadline, hideAnswers, labelReplay } from './overlays.ts'
+import { coverHeadline, hideAnswers } from './overlays.ts'
 import type { Line, StepScript } from './storyScript.ts'
-import { FADE_MS, MIN_LEAD_IN_MS, planReplays } from './timing.ts'
+import { FADE_MS, MIN_LEAD_IN_MS } from './timing.ts'
 
 /** How much faster a step plays while nothing is said and no message is in flight. */
 const HURRY = 3
-/** The page fades back to the start of a step before it replays it. */
-const REWIND_S = 0.5
 
 interface Stage {
   readonly page: Page
   readonly camera: Camera
   readonly narrator: Narrator
   readonly lang: Language
-  readonly fps: number
   offerPoster(): void
 }
 
@@ -30,12 +27,12 @@ type Action = readonly [atSeconds: number, act: () => Promise<void> | void]
 
 /** Ends once the step's question, if it has one, has been read out. */
 export async function explainStep(stage: Stage, step: StepScript): Promise<void> {
-  const { page, camera, narrator, lang } = stage
+  const { page, camera, narrator } = stage
   const { speech, explanation, question } = step
   // Without a verdict to give first, the projector shows the question as soon as the step has played.
   await hideAnswers(page, explanation.length === 0)
   await introduce(stage, step)
-  const playSeconds = await play(stage, step)
+  await play(stage, step)
   const startSeconds = camera.seconds()
   const say = async (line: Line) => (await narrator.say(line)) ?? narrator.doneSeconds()
   await say(speech)
@@ -51,15 +48,7 @@ export async function explainStep(stage: Stage, step: StepScript): Promise<void>
     actions.push([await say(asks), showQuestion])
     for (const answer of answers) await say(answer)
   }
-  const replaySeconds = REWIND_S + playSeconds
-  if (step.span.to > step.span.from)
-    for (const delay of planReplays(narrator.doneSeconds() - startSeconds, replaySeconds))
-      actions.push(
-        [startSeconds + delay, () => labelReplay(page, lang, true)],
-        [startSeconds + delay, () => page.keyboard.press('r')],
-        [startSeconds + delay + replaySeconds, () => labelReplay(page, lang, false)],
-      )
-  for (const [atSeconds, act] of actions.sort(([a], [b]) => a - b)) {
+  for (const [atSeconds, act] of actions) {
     await camera.rollUntil(atSeconds)
     await act()
   }
@@ -81,8 +70,7 @@ async function introduce({ page, camera, narrator, lang }: Stage, { step, leadIn
   if (instruction !== leadIn.text) await coverHeadline(page, instruction)
 }
 
-/** Returns the seconds that the step takes at its normal speed. */
-async function play({ page, camera, narrator, fps }: Stage, { flights }: StepScript): Promise<number> {
+async function play({ page, camera, narrator }: Stage, { flights }: StepScript): Promise<void> {
   let tickCount = 0
   for (let slide = await camera.skip(); slide.state === 'playing'; slide = await camera.skip()) {
     const isSilent = camera.seconds() >= narrator.doneSeconds()
@@ -91,5 +79,4 @@ async function play({ page, camera, narrator, fps }: Stage, { flights }: StepScr
     tickCount += 1
   }
   await coverHeadline(page, null)
-  return tickCount / fps
 }

@@ -6,14 +6,12 @@ import type { ScriptKind } from './storyScript.ts'
 
 const en = {
   prompt: 'What do you think?',
-  replay: '↺ Replay',
   invitation: 'Crash a server, cut the network, and see what happens.',
   about: 'An open-source playground for distributed systems',
 }
 
 const fr: typeof en = {
   prompt: 'Qu’en pensez-vous\u202f?',
-  replay: '↺ Retour en arrière',
   invitation: 'Faites planter un serveur, coupez le réseau et observez les conséquences.',
   about: 'Un laboratoire open source de systèmes distribués',
 }
@@ -69,12 +67,7 @@ const FULL_STYLE = `
   ${SLIDE}[data-story="true"] > section fieldset { font-size: 0.72em }
   ${SLIDE}[data-story="true"] > section legend, [data-film-hides-answers] > section { display: none !important }
   [data-film-text]::before { padding-right: 4em; font-size: 1.1em }
-  [data-film-long]::before { font-size: 0.9em }
-  [data-film-replay]::before {
-    content: attr(data-film-replay);
-    grid-area: main; z-index: 2; place-self: start end; margin: 0.3em 0.5em; padding: 0.15em 0.7em; border-radius: 1em;
-    color: var(--accent-ink); background: var(--accent); font-size: 0.7em; font-weight: 600;
-  }`
+  [data-film-long]::before { font-size: 0.9em }`
 
 /** A longer text, which only a question can be, needs three lines of the headline. */
 const MAX_TWO_LINE_LENGTH = 135
@@ -85,11 +78,6 @@ export async function addFilmStyle(page: Page, kind: ScriptKind): Promise<void> 
 
 export function hideAnswers(page: Page, isHidden: boolean): Promise<void> {
   return setAttribute(page, SLIDE, 'data-film-hides-answers', isHidden ? '' : null)
-}
-
-/** Without this label, a picture that has gone back in time would contradict the voice. */
-export function labelReplay(page: Page, lang: Language, isReplaying: boolean): Promise<void> {
-  return setAttribute(page, SLIDE, 'data-film-replay', isReplaying ? TEXTS[lang].replay : null)
 }
 
 /** Shows a line for the course or the author, below the title card. Null removes it. */

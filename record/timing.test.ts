@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Step } from '../src/pattern-api/walkthrough.ts'
 import { US_PER_S } from '../src/sim/time.ts'
-import { leadInWaitMs, planReplays, readingMs } from './timing.ts'
+import { leadInWaitMs, readingMs } from './timing.ts'
 
 const textOf = (length: number) => ({ en: 'a'.repeat(length), fr: 'a'.repeat(2 * length) })
 
@@ -12,11 +12,4 @@ test('a lead-in can be read before its step ends, however briefly that plays', (
   expect(leadInWaitMs(step, { from: 0, to: US_PER_S }, 'en')).toBe(neededMs - 3000)
   expect(leadInWaitMs({ ...step, speed: 2 }, { from: 0, to: US_PER_S }, 'en')).toBe(neededMs - 500)
   expect(leadInWaitMs(step, { from: US_PER_S, to: US_PER_S }, 'en')).toBe(neededMs)
-})
-
-test('a step is replayed only if it would rest for more than 8 s, and if the replay ends before the voice', () => {
-  expect(planReplays(8, 3)).toEqual([])
-  expect(planReplays(15, 3)).toEqual([6])
-  expect(planReplays(27, 3)).toEqual([7, 17])
-  expect(planReplays(11, 10)).toEqual([])
 })

@@ -24,9 +24,6 @@ export const DEFAULT_PAUSE_S = 3
 export const FADE_MS = 600
 /** The shortest wait before a step plays. */
 export const MIN_LEAD_IN_MS = FADE_MS + NOTICE_MS
-/** Under a voice, a step is replayed so that its picture rests for no longer than this, but at least for the shorter time. */
-const MAX_REST_S = 8
-const MIN_REST_S = 1
 
 export function readingMs(text: string): number {
   return Math.max(MIN_READING_MS, NOTICE_MS + (1000 * stripMarkup(text).length) / CHARACTERS_PER_SECOND)
@@ -36,13 +33,4 @@ export function readingMs(text: string): number {
 export function leadInWaitMs({ leadIn, speed }: Step, { from, to }: StepSpan, lang: Language): number {
   const playS = speed === undefined ? SHORTEST_PLAY_S : Math.min(MAX_STEP_S, (to - from) / US_PER_S / speed)
   return Math.max(MIN_LEAD_IN_MS, readingMs(leadIn[lang]) - (to > from ? 1000 * playS : 0))
-}
-
-/** Returns when to replay a step while it is talked about, in seconds since it ended. The rests are equally long. */
-export function planReplays(talkSeconds: number, replaySeconds: number): number[] {
-  const needed = Math.ceil((talkSeconds - MAX_REST_S) / (replaySeconds + MAX_REST_S))
-  const fitting = Math.floor((talkSeconds - MIN_REST_S) / (replaySeconds + MIN_REST_S))
-  const count = Math.min(needed, fitting)
-  const restSeconds = (talkSeconds - count * replaySeconds) / (count + 1)
-  return Array.from({ length: count }, (_, index) => restSeconds + index * (replaySeconds + restSeconds))
 }

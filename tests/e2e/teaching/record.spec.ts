@@ -97,7 +97,10 @@ test.describe('a video', () => {
     expect(withEnds(subtitles, seconds).map(({ text }) => text)).toContain(question?.answers[0]?.text)
   })
 
-  test('with a voice, replays a step under its explanation, and never moves its picture', async ({ page, baseURL }) => {
+  test('with a voice, rests on the end of a step while it is explained, and never resizes its picture', async ({
+    page,
+    baseURL,
+  }) => {
     test.slow()
     const script = await scriptOf('leader-follower/saved-but-not-everywhere', 'full')
     const [first, second] = script.parts.flatMap(({ story }) => story?.steps ?? []) as [StepScript, StepScript]
@@ -105,12 +108,7 @@ test.describe('a video', () => {
     const sounds = new Map(
       script.lines.map((line) => [line, new Int16Array(SAMPLE_RATE * (line === first.speech ? 12 : 1))]),
     )
-    const frames: (ReturnType<typeof readScreen> & {
-      jpeg: Buffer
-      room: string
-      label: string
-      playheadUs: number
-    })[] = []
+    const frames: (ReturnType<typeof readScreen> & { room: string; playheadUs: number })[] = []
     const { utterances } = await recordFilm(page, script, {
       lang: 'en',
       fps,
@@ -118,13 +116,10 @@ test.describe('a video', () => {
       maxSeconds: 40,
       pauseSeconds: 1,
       voice: async (line) => sounds.get(line),
-      async onFrame(jpeg) {
+      async onFrame() {
         const room = JSON.stringify(await page.getByRole('main').boundingBox())
-        const replay = await page.locator('[data-slide-state]').evaluate((slide) => ({
-          label: getComputedStyle(slide, '::before').content,
-          playheadUs: Number(slide.querySelector('[data-playhead-us]')?.getAttribute('data-playhead-us')),
-        }))
-        frames.push({ ...(await page.evaluate(readScreen)), ...replay, jpeg, room })
+        const playheadUs = Number(await page.evaluate(readPlayhead))
+        frames.push({ ...(await page.evaluate(readScreen)), playheadUs, room })
       },
     })
 
@@ -133,10 +128,7 @@ test.describe('a video', () => {
     const squeeze = (text = '') => text.replace(/\s/g, '')
     expect(frames[0]?.text).toContain(squeeze(leaderFollower.card.summary.en))
     const explaining = frames.slice(frameOf(first.speech) + fps, frameOf(first.question?.asks) - 1)
-    expect(new Set(explaining.map(({ jpeg }) => jpeg.toString('base64'))).size).toBeGreaterThan(2 * fps)
-    const labels = explaining.filter(({ playheadUs }) => playheadUs < first.span.to).map(({ label }) => label)
-    expect(new Set(labels)).toEqual(new Set(['"↺ Replay"']))
-    expect(frames[frameOf(second.leadIn)]?.label).toBe('none')
+    expect(new Set(explaining.map(({ playheadUs }) => playheadUs))).toEqual(new Set([first.span.to]))
     for (const { text } of explaining) {
       expect(text).toContain(squeeze(first.title))
       expect(text).not.toContain(squeeze(first.leadIn.text))
@@ -216,6 +208,10 @@ function readScreen() {
     .filter((button) => button.checkVisibility({ opacityProperty: true }))
     .map(({ outerHTML }) => outerHTML)
   return { text: (filmText + document.body.innerText).replace(/\s/g, ''), count: filmCount, buttons }
+}
+
+function readPlayhead() {
+  return document.querySelector<HTMLElement>('[data-playhead-us]')?.dataset.playheadUs
 }
 
 /** Decodes a GIF with the browser's decoder. Returns a hash of each frame's pixels, and whether it loops forever. */
