@@ -59,6 +59,13 @@ test('a dropped Compose file is previewed, and its guesses stay marked until the
   const { text } = await download(page.getByRole('menuitem', { name: 'JSON' }))
   expect(JSON.parse(text).guessed['components.shop']).toEqual({ queue: 100, timeMs: 10 })
   expect(text + (await page.evaluate(() => JSON.stringify([localStorage, sessionStorage])))).not.toContain('s3cr3t')
+
+  // No view of the run is on screen, so Share exports the picture of the design.
+  const { dialog, labels } = labOf(page)
+  await button(page, labels.topBar.share).click()
+  await button(dialog, labels.exports.open).click()
+  const image = await download(button(dialog, labels.exports.saveFormat(labels.exports.titles.svg)))
+  expect(image.text).toMatch(/<svg.*stock/s)
 })
 
 test('text is imported by pasting it, by choosing a file, and from the Open dialog @exhaustive', async ({ page }) => {

@@ -20,8 +20,11 @@ export function saveJson(design: Design): void {
 }
 
 export async function savePicture(design: Design, format: 'svg' | 'png', lang: Language): Promise<void> {
+  const { run, pattern } = useSession.getState()
+  if (!run || !pattern) return
   try {
-    await (await import('./saveImage.ts')).saveImage(designFileName(design, format), format, lang)
+    const { exportDesignImage } = await import('../../lab/exports/svg/exportDesignImage.ts')
+    saveFile(designFileName(design, format), await exportDesignImage(run, pattern, format, lang))
   } catch (error) {
     useSession.getState().showNotice(describeFailure(error))
   }

@@ -72,10 +72,12 @@ const EXTENSIONS: Readonly<Record<ExportFormat, string>> = {
   png: '.png',
 }
 
-/** Returns the image file, or an error message if no view is visible. */
-async function exportImage(format: 'svg' | 'png', { run, pattern }: OpenRun): Promise<Blob | LocalizedText> {
-  if (visibleViews().length === 0) return exportText((exports) => exports.noView)
-  return format === 'svg' ? exportSvg(run, pattern) : exportPng(run, pattern)
+/** Returns the image file, or an error message if there is nothing to draw. */
+async function exportImage(format: 'svg' | 'png', { run, pattern, lang }: OpenRun): Promise<Blob | LocalizedText> {
+  if (visibleViews().length > 0) return format === 'svg' ? exportSvg(run, pattern) : exportPng(run, pattern)
+  // A design's canvas and its tables are not views of the run.
+  if (run.design) return (await import('./svg/exportDesignImage.ts')).exportDesignImage(run, pattern, format, lang)
+  return exportText((exports) => exports.noView)
 }
 
 /** Returns the file for a format that is computed from the trace, or an error message if the trace is too long. */
