@@ -1,5 +1,6 @@
 // The dialog that makes a clip or an embed of the open run. Its author chooses the stretch, the title and the closing sentence.
 import { useCallback, useMemo, useState } from 'react'
+import { describeAftermath } from '../../../impact/describeAftermath.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Excerpt, Stretch } from '../../../runs/links/excerpt.ts'
 import { EXCERPT_TEXT_MAX } from '../../../runs/links/readExcerpt.ts'
@@ -64,7 +65,12 @@ export function ExcerptDialog({ run, pattern }: Props) {
     [recordings, toUs, excerpt, speed],
   )
   const session = useSession.getState()
-  const status = session.comparison ? undefined : statusHistory()?.statusAt(toUs)
+  const history = session.comparison ? null : statusHistory()
+  const outcome = useMemo(
+    () =>
+      history && excerpt && (describeAftermath(run, pattern, history, excerpt) ?? history.statusAt(excerpt.toUs)?.says),
+    [run, pattern, history, excerpt],
+  )
   const fields = (previewUs = toUs) => (
     <div className={css.texts}>
       <StretchBar
@@ -89,7 +95,7 @@ export function ExcerptDialog({ run, pattern }: Props) {
           className={controls.field}
           rows={2}
           value={draft.closing ?? ''}
-          placeholder={conclusionAt(session, headlines(), toUs, language) ?? status?.says[language]}
+          placeholder={conclusionAt(session, headlines(), toUs, language) ?? outcome?.[language]}
           maxLength={EXCERPT_TEXT_MAX.closing}
           onChange={({ target }) => changeDraft({ closing: target.value })}
         />

@@ -9,13 +9,14 @@ import { createCaptionTracker } from '../../../../session/playback/captionTracke
 import { situationPresentation } from '../../../../session/playback/presentation.ts'
 import { createTestSession } from '../../../../session/testing/testSession.ts'
 import type { Run } from '../../../../sim/run.ts'
+import type { Language } from '../../../../text/localizedText.ts'
 import { createFakeWorkers } from '../../../../worker/fakeWorkers.ts'
 import { findFaultStretch } from './faultStretch.ts'
 import { secondsToRead } from './runCues.ts'
 import { type ClipSpeed, writeRunScript } from './runScript.ts'
 import { type Shot, secondsOf } from './script.ts'
 
-async function clipOf(link: string, choices: Excerpt = {}, speed: ClipSpeed = 'short') {
+async function clipOf(link: string, choices: Excerpt = {}, speed: ClipSpeed = 'short', language: Language = 'en') {
   const session = createTestSession(createFakeWorkers(loadPattern), loadPattern)
   await openLink(session.useSession, link)
   await session.settle()
@@ -29,7 +30,7 @@ async function clipOf(link: string, choices: Excerpt = {}, speed: ClipSpeed = 's
   const stretch = endUs ? { fromUs: startUs ?? 0, toUs: endUs } : findFaultStretch(run, pattern, outcome)
   const recorded = { run, pattern, recording: session.recording(), frontier: run.until }
   const panel = { recorded, picture: {} as Picture<unknown> }
-  return writeRunScript({ panel, tracker }, state, { ...stretch, ...choices }, speed, 'en')
+  return writeRunScript({ panel, tracker }, state, { ...stretch, ...choices }, speed, language)
 }
 
 const yourTurn = (pattern: string, ...lines: string[]) =>
@@ -56,9 +57,55 @@ test('a partition of Raft tells who wins the election, and closes in 3 s on the 
   for (const text of plot) expect(secondsShown(shots, text), text).toBeGreaterThanOrEqual(secondsToRead(text))
   // The status changes with the picture, and not at the next sample.
   expect(shots.find(({ caption }) => caption.startsWith('s4 wins'))?.status?.level).toBe('working')
-  expect(cardOf(shots)).toEqual(['Working', outcome, 'Faultline'])
+  expect(cardOf(shots)).toEqual(['Working', expect.stringContaining('service was back to normal after'), 'Faultline'])
   expect(shots.at(-1)?.seconds).toBe(3)
   expect(secondsOf(shots)).toBeLessThan(45)
+})
+
+const CRASH = ['crash coordinator at 2007ms', 'restart coordinator at 3200ms']
+
+test.each<[link: string, en: string, fr: string]>([
+  [
+    yourTurn('two-phase-commit', ...CRASH),
+    '2 requests failed, and service was back to normal after 1.2 s.',
+    '2 requêtes ont échoué, et le service est revenu à la normale au bout de 1,2 s.',
+  ],
+  [
+    yourTurn('leader-election', 'crash n2 at 2007ms', 'restart n2 at 3200ms'),
+    'No request failed, and service was back to normal after 329 ms.',
+    'Aucune requête n’a échoué, et le service est revenu à la normale au bout de 329 ms.',
+  ],
+  [
+    yourTurn('heartbeat', 'crash n2 at 6s', 'crash n4 at 12s'),
+    'Service was back to normal 7.7 s after the first fault.',
+    'Le service est revenu à la normale 7,7 s après la première panne.',
+  ],
+  [yourTurn('saga', 'crash reader at 6s'), 'No request failed.', 'Aucune requête n’a échoué.'],
+  // Its lost requests are still waiting for their timeout.
+  [
+    yourTurn('bulkhead', 'crash app at 3s', 'restart app at 4.8s'),
+    'Service was back to normal after 1.8 s.',
+    'Le service est revenu à la normale au bout de 1,8 s.',
+  ],
+])('a clip that ends working closes on what its faults did: %s', async (link, en, fr) => {
+  for (const [language, sentence] of [
+    ['en', en],
+    ['fr', fr],
+  ] as const) {
+    const { shots } = await clipOf(link, {}, 'short', language)
+    expect(cardOf(shots)?.[1]?.replace(/\s/g, ' ')).toBe(sentence)
+  }
+})
+
+test.each<[why: string, link: string, stretch: Excerpt]>([
+  ['it ends during the outage', yourTurn('two-phase-commit', ...CRASH), { fromUs: 0, toUs: 3_000_000 }],
+  ['it ends before the fault', yourTurn('two-phase-commit', ...CRASH), { fromUs: 0, toUs: 2_000_000 }],
+  ['it starts after the repair', yourTurn('two-phase-commit', ...CRASH), { fromUs: 5_000_000, toUs: 6_000_000 }],
+  ['its requests also fail without the fault', yourTurn('api-gateway', 'crash bot at 6s', 'restart bot at 7s'), {}],
+])('a clip closes on its status if %s', async (_, link, stretch) => {
+  const { shots } = await clipOf(link, stretch)
+  const { status, toUs } = shots.at(-2) as Shot
+  expect(cardOf(shots)?.[1]).toBe(status?.saysAt(toUs))
 })
 
 test('every fault and every change of level is shown, in order', async () => {

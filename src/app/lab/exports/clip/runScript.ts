@@ -1,4 +1,5 @@
 // The clip of an excerpt of the open run: its faults, its statuses and its captions, then a closing card.
+import { describeAftermath } from '../../../../impact/describeAftermath.ts'
 import { LEVEL_NAMES } from '../../../../impact/status/levelNames.ts'
 import { createStatusHistory, type StatusHistory } from '../../../../impact/status/statusHistory.ts'
 import { narrateFault } from '../../../../pattern-api/narrateFault.ts'
@@ -100,10 +101,14 @@ export function writeRunScript(
   if (unreadS <= 0 || last.seconds > 0) shots.push({ ...last, seconds: Math.max(REST_S, last.seconds) })
   if (isNew && unreadS > 0) shots.push({ ...last, caption: closing, seconds: Math.max(REST_S, unreadS) })
   const { status } = last
+  const aftermath = status?.level ? describeAftermath(run, pattern, history, excerpt) : undefined
   const texts = [
     ['violation', twin ? undefined : describeViolation(run, verdictsAt(toUs), language)],
     ['title', !closing && status?.level && LEVEL_NAMES[status.level][language]],
-    [closing ? 'closing' : 'body', closing ?? status?.saysAt(toUs)],
+    [
+      closing ? 'closing' : 'body',
+      closing ?? (aftermath ? keepUnitsWithNumbers(aftermath[language]) : status?.saysAt(toUs)),
+    ],
   ] as const
   const paragraphs = [...texts.flatMap(([style, text]) => (text ? { style, text } : [])), ...SIGNATURE]
   const board = { showsPictures: true, paragraphs }
@@ -131,7 +136,7 @@ export function defaultTitle({ run, pattern, comparison }: SessionState, languag
   return variant && !title.includes(variant.title[language]) ? `${title} · ${variant.title[language]}` : title
 }
 
-/** What an unedited situation concludes at `t` (µs), or else the first violation. Without either, a clip closes on its status. */
+/** What an unedited situation concludes at `t` (µs), or else the first violation. */
 export function conclusionAt(session: SessionState, headlines: readonly Headline[], t: number, language: Language) {
   const { endUs, conclusion } = situationPresentation(session) ?? {}
   // A violation would be about only one of two pictures.
