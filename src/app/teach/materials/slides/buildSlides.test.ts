@@ -38,10 +38,18 @@ test('a story has a slide per step, and each question has a slide before its ans
   }
 })
 
-test('a step’s slide has its lead-in, with the names of the nodes', async () => {
-  const slides = await buildSlides(story('consensus', 'how-raft-works'), environment, UNATTENDED)
+test('a slide shows the end of its step, so it has a lead-in only where the run changes', async () => {
+  async function leadInsOf(pattern: string, id: string) {
+    const slides = await buildSlides(story(pattern, id), environment, UNATTENDED)
+    return slides.flatMap((slide) => (slide.kind === 'step' && slide.leadIn) || [])
+  }
 
-  expect(slides[2]).toMatchObject({ kind: 'step', leadIn: expect.stringContaining('timeout of s1') })
+  expect(await leadInsOf('consensus', 'how-raft-works')).toEqual([])
+  expect(await leadInsOf('chord', 'finding-a-key')).toEqual([
+    expect.stringContaining('start the same lookup again, and give n8'),
+    expect.stringContaining('with and without fingers'),
+    expect.stringContaining('n26'),
+  ])
 })
 
 test('after an open question, every answer is explained and none is marked correct', async () => {

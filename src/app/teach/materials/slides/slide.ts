@@ -23,6 +23,7 @@ interface CoverSlide extends BaseSlide {
 export interface StepSlide extends BaseSlide {
   readonly kind: 'step'
   readonly stills: readonly Still[]
+  /** It describes the start of the step, and the stills show its end. So it is set only to announce a change of run. */
   readonly leadIn: string | undefined
   readonly caption: string
   /** The correct answer to the question on the previous slide, or all the answers if it is an open question. */

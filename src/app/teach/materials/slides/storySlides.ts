@@ -2,6 +2,7 @@
 // the ending.
 import { writeWalkthroughLink } from '../../../../runs/links/walkthroughLink.ts'
 import type { StoryPart } from '../../../../runs/plans/plan.ts'
+import { isSameUpToEnd } from '../../../../runs/situationOf.ts'
 import type { Language } from '../../../../text/localizedText.ts'
 import { MESSAGES } from '../../../ui/i18n/messages.ts'
 import { answerNumeral } from '../../answerNumeral.ts'
@@ -31,7 +32,7 @@ export async function storySlides(
       kind: 'step',
       context: [title, MESSAGES[lang].walkthrough.step(index + 1, steps.length)],
       heading: step.shortCaption[lang],
-      leadIn: step.script.leadIn[lang],
+      leadIn: changesRun(step, steps[index - 1]) ? step.script.leadIn[lang] : undefined,
       caption: step.caption[lang],
       answers: explainAnswers(step, lang),
     }
@@ -54,6 +55,14 @@ export async function storySlides(
       source: walkthrough.outage?.source,
     },
   ]
+}
+
+/** True if the step plays another run than the step before it, or brings a new one beside it. */
+function changesRun({ recorded: { run, twin, pattern } }: PlayedStep, previous: PlayedStep | undefined): boolean {
+  if (!previous) return false
+  const { run: lastRun, twin: lastTwin } = previous.recorded
+  const hasNewTwin = twin !== undefined && !(lastTwin && isSameUpToEnd(twin.run, lastTwin.run, pattern))
+  return hasNewTwin || !isSameUpToEnd(run, lastRun, pattern)
 }
 
 function explainAnswers({ outcomes }: PlayedStep, lang: Language): ExplainedAnswer[] {

@@ -10,8 +10,8 @@ import { builtInSceneOf } from '../../../learn/course/formerTasks.ts'
 import type { StillSubject } from '../../stills/still.ts'
 
 /**
- * A task that used to be built in names its scene. Any other situation is shown at the first violation of a claim, or else at the last
- * instant of its faults, or else at its end.
+ * Returns the scene that `builtInSceneOf` lists for the task's situation. Any other situation is shown at the first violation
+ * of a claim, or else at the last instant of its faults, or else at its end.
  */
 export function findTaskScene(part: TaskPart, recorded: RecordedRun): Pick<StillSubject, 'atUs' | 'shows'> {
   const scene = builtInSceneOf(part)
