@@ -1,11 +1,13 @@
-// What the card offers beside its repair: the worker's next step, or else the purpose of a safeguard that the user has changed.
+// Chooses the note under a status, and its button. There are two candidates: the next step that the worker has found, and
+// the purpose of the safeguard that the user has last changed. The repair has its own button (`useRepair.ts`).
 import { useMemo } from 'react'
-import type { NextStep } from '../../../impact/nextStep.ts'
+import type { NextStep, PageStep } from '../../../impact/nextStep.ts'
 import type { Situation } from '../../../pattern-api/definePattern.ts'
 import { findHarm } from '../../../pattern-api/safeguards.ts'
 import { isTask } from '../../../runs/isTask.ts'
 import { latestSafeguardOf } from '../../../session/latestSafeguard.ts'
 import { useSession } from '../../../session/store.ts'
+import type { Language } from '../../../text/localizedText.ts'
 import { stripBackticks } from '../../../text/markup.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { useOffer } from './statusStore.ts'
@@ -16,9 +18,11 @@ export type CardAction =
   | Extract<NextStep, { readonly kind: 'setting' | 'safeguard' }>
   | RepairAction
   | { readonly kind: 'search'; readonly claim: string }
+  /** Opens the situation that shows what goes wrong without a safeguard. */
   | { readonly kind: 'harm'; readonly situation: Situation }
 
 export interface CardStep {
+  /** The first three are the worker's next steps, and `failed` says that the worker could not look for one. */
   readonly kind: 'setting' | 'safeguard' | 'search' | 'purpose' | 'failed'
   /** What the note is about. */
   readonly title?: string
@@ -26,41 +30,55 @@ export interface CardStep {
   readonly button?: { readonly label: string; readonly action: CardAction | 'retry' }
 }
 
+/** The next steps that are offered only to a system that is in trouble. */
+const CURES: readonly PageStep['kind'][] = ['setting', 'repair', 'startAgain']
+
+/** `isViolated` is true if a claim is violated at the playhead. */
 export function useCardStep(isViolated: boolean): CardStep | null {
   const { language, page } = useMessages()
   const { step, hasFailed } = useOffer()
-  const purpose = usePurpose()
+  const purpose = useSafeguardPurpose()
   if (hasFailed)
     return { kind: 'failed', note: statusTexts[language].stepFailed, button: { label: page.retry, action: 'retry' } }
-  // Once something has gone wrong, the user needs its explanation or its cure.
-  const isWrong = isViolated || (step !== null && step.kind !== 'safeguard' && step.kind !== 'search')
-  if (purpose && !isWrong && (purpose.button || !step)) return purpose
-  if (!step || step.kind === 'repair' || step.kind === 'startAgain') return null
+
+  const nextStep = step && describeNextStep(step, language)
+  const isInTrouble = isViolated || (step !== null && CURES.includes(step.kind))
+  // In trouble, the user needs a way out, and not a safeguard's purpose.
+  if (isInTrouble) return nextStep
+  // Otherwise the purpose comes first, unless only the next step has a button.
+  if (purpose?.button) return purpose
+  return nextStep ?? purpose
+}
+
+/** Returns null for the steps that the repair's button offers. */
+function describeNextStep(step: PageStep, language: Language): CardStep | null {
+  if (step.kind === 'repair' || step.kind === 'startAgain') return null
   return { kind: step.kind, note: step.says[language], button: { label: step.label[language], action: step } }
 }
 
-function usePurpose(): CardStep | null {
+/** Says what the safeguard that the user has last changed is for. Its button shows what goes wrong without it. */
+function useSafeguardPurpose(): CardStep | null {
   const { language, claims } = useMessages()
   const pattern = useSession((session) => session.pattern)
   const run = useSession((session) => session.run)
   const past = useSession((session) => session.past)
-  const shown = useSession(({ origin }) => (origin?.isEdited ? undefined : origin?.situation))
+  const uneditedSituation = useSession(({ origin }) => (origin?.isEdited ? undefined : origin?.situation))
   return useMemo(() => {
     const safeguard = latestSafeguardOf({ run, past, pattern })
-    // The harm could be the solution of a task.
+    // In a task, showing what goes wrong could give the solution away.
     if (!safeguard || !run || !pattern || isTask(run)) return null
-    const about = {
+    const purpose: CardStep = {
       kind: 'purpose',
       title: safeguard.title[language],
       note: stripBackticks(safeguard.help[language]),
-    } as const
+    }
     const harm = findHarm(safeguard, run, pattern)
-    if (!harm || shown?.demonstrates?.includes(safeguard.id)) return about
-    if ('claim' in harm)
-      return {
-        ...about,
-        button: { label: claims.searchForViolation, action: { kind: 'search', claim: harm.claim.id } },
-      }
-    return { ...about, button: { label: statusTexts[language].showHarm, action: { kind: 'harm', ...harm } } }
-  }, [run, past, pattern, shown, language, claims])
+    const isHarmOnScreen = uneditedSituation?.demonstrates?.includes(safeguard.id)
+    if (!harm || isHarmOnScreen) return purpose
+    const button: CardStep['button'] =
+      'claim' in harm
+        ? { label: claims.searchForViolation, action: { kind: 'search', claim: harm.claim.id } }
+        : { label: statusTexts[language].showHarm, action: { kind: 'harm', ...harm } }
+    return { ...purpose, button }
+  }, [run, past, pattern, uneditedSituation, language, claims])
 }
