@@ -2,6 +2,7 @@
 // have values, each question must have a correct answer, its highlights must be drawn, its texts must fit the frame and be
 // speakable, and the picture must be legible.
 
+import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import { stepRun } from '../../src/pattern-api/initialRuns.ts'
@@ -38,6 +39,7 @@ async function expectPlayable(pattern: Pattern, walkthrough: Walkthrough, tolera
     findGrammarFaults(steps.flatMap(({ caption, shortCaption, premise }) => [caption, shortCaption, premise])),
   ).toEqual([])
   expect(findUnspeakableTexts(walkthrough, steps)).toEqual([])
+  expect(findEarlierMeasurements(walkthrough, steps)).toEqual([])
   expect(findPaceProblems(steps)).toEqual([])
   expect(await findHighlightProblems(walkthrough, steps)).toEqual([])
   expect(correctAnswerIndexes(steps)).toSatisfy(areVaried)
@@ -51,6 +53,23 @@ async function expectPlayable(pattern: Pattern, walkthrough: Walkthrough, tolera
 function findInvalidStepIds({ steps }: Walkthrough): readonly string[] {
   const ids = steps.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])
   return ids.filter((id, index) => ids.indexOf(id) !== index || !/^[a-z][a-z\d]*(-[a-z\d]+)*$/.test(id))
+}
+
+/** A step that quotes a run at an earlier instant than a previous step did would seem to contradict its numbers. */
+function findEarlierMeasurements(walkthrough: Walkthrough, steps: readonly RehearsedStep[]): string[] {
+  const measurements = steps.flatMap(({ recorded, instant, to }, index) => {
+    const { numbers } = walkthrough.steps[index] as Step
+    if (!numbers) return []
+    // The numbers quote the twin if they change when the step's own run stands in for it.
+    const quotesTwin = !isDeepStrictEqual(numbers(instant), numbers({ ...instant, twin: instant }))
+    const runs = recorded.twin && quotesTwin ? [recorded, recorded.twin] : [recorded]
+    return runs.map(({ recording }) => ({ recording, to, step: index + 1 }))
+  })
+  return measurements.flatMap(({ recording, to, step }) =>
+    measurements
+      .filter((other) => other.recording === recording && other.step < step && other.to > to)
+      .map((other) => `Step ${step} measures the run of step ${other.step} at an earlier instant.`),
+  )
 }
 
 /** A step is drawn without its highlights while it plays, and with them once it has ended. */

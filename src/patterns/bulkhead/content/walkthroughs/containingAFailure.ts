@@ -7,6 +7,8 @@ import { appFields } from '../../protocol/app.ts'
 import { UNHURRIED } from '../situations.ts'
 
 const HANGS_AT_MS = 2000
+/** Two steps quote the shared pool's rejections, so both count them at this instant. */
+const COUNTED_AT_MS = 9000
 
 const rejectedCheckouts = ({ metrics }: RunInstant) => Number(metrics.refusedA)
 const rejectionsInBothRuns = (now: Instant) => ({
@@ -100,7 +102,7 @@ export const containingAFailure: Walkthrough<BulkheadSettings> = {
     },
     {
       id: 'failure-spreads',
-      until: 9000,
+      until: COUNTED_AT_MS,
       speed: 0.4,
       leadIn: {
         en: 'Customers keep trying to pay. Follow a blue dot.',
@@ -152,8 +154,8 @@ export const containingAFailure: Walkthrough<BulkheadSettings> = {
       run: { variant: 'semaphore' },
       twin: { variant: 'shared' },
       fromMs: HANGS_AT_MS - 50,
-      until: 8200,
-      speed: 0.68,
+      until: COUNTED_AT_MS,
+      speed: 0.767,
       leadIn: {
         en: '@b hangs again, with and without a wall between the permits.',
         fr: '@b se bloque de nouveau, avec et sans cloison entre les permis.',
