@@ -26,3 +26,25 @@ test.each([primer.id, ...registry.map(({ id }) => id), DESIGN_ID])('the question
   for (const language of ['en', 'fr'] as const)
     expect(texts.map((text) => text?.[language] ?? '').filter((text) => ANOTHER_STEP[language].test(text))).toEqual([])
 })
+
+// A class votes on the projector, which shows neither the premise nor the full caption.
+test.each([
+  ['circuit-breaker', 'ten-threads', [40, 20]],
+  ['rate-limiter', 'twice-as-many', [3]],
+  ['load-balancing', 'who-serves-now', [25, 500, 1]],
+  ['backend-for-frontend', 'another-screen', [150]],
+  ['partitioned-log', 'predict-catch-up', [65]],
+  ['write-ahead-log', 'it-said-saved', [155, 245, 280]],
+  ['cap', 'answer-or-be-right', [50]],
+  [DESIGN_ID, 'dynamodb-2015', [23]],
+  [DESIGN_ID, 'canva-2024', [30]],
+])('the questions of %s/%s give the settings that decide their answers', async (patternId, id, settings) => {
+  const story = (await loadStoryPatterns(patternId)).flatMap(playableStories).find((one) => one.id === id)
+  for (const language of ['en', 'fr'] as const) {
+    // The “40 times” of a slowdown is not the capacity of 40 calls.
+    const numbers = story?.steps.flatMap(
+      ({ question }) => question?.asks[language].match(/\d+\b(?! times| fois plus)/g) ?? [],
+    )
+    expect(numbers?.map(Number)).toEqual(expect.arrayContaining(settings))
+  }
+})

@@ -74,12 +74,12 @@ export const flashSale: readonly Step[] = [
     },
     question: {
       premise: {
-        en: 'An API confirms an order once the database has written it, and a client waits at most 3 s. For several seconds, a sale has kept the API’s queue full, with about 100 orders. The API handles them in order, even if their clients have left.',
-        fr: 'Une API confirme une commande une fois que la base l’a écrite, et un client attend au plus 3 s. Depuis plusieurs secondes, une promotion maintient la file de l’API pleine, avec une centaine de commandes. L’API les traite dans l’ordre, même si leurs clients sont partis.',
+        en: 'An API confirms an order once the database has written it, and a client waits at most 3 s. For several seconds, a sale has kept the API’s queue full. The API handles the orders in turn, even if their clients have left.',
+        fr: 'Une API confirme une commande une fois que la base l’a écrite, et un client attend au plus 3 s. Depuis plusieurs secondes, une promotion maintient la file de l’API pleine. L’API traite les commandes dans l’ordre, même si leurs clients sont partis.',
       },
       asks: {
-        en: 'The sale ends now, and the database keeps writing 20 orders per second. How many customers will get a confirmation in the next 3 seconds?',
-        fr: 'La promotion se termine, et la base continue d’écrire 20 commandes par seconde. Combien de clients recevront une confirmation dans les 3 prochaines secondes ?',
+        en: 'The sale ends now, with about 100 orders waiting, and the database keeps writing 20 orders per second. How many customers will get a confirmation in the next 3 seconds?',
+        fr: 'La promotion se termine avec une centaine de commandes en attente, et la base en écrit toujours 20 par seconde. Combien de clients recevront une confirmation dans les 3 prochaines secondes ?',
       },
       answers: [
         {

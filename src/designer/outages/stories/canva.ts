@@ -45,12 +45,12 @@ export const canva: OutageStory = {
       holds: [(now) => waitingRequests(now) > 150, (now) => failurePercent(now) === 0],
       question: {
         premise: {
-          en: 'Each second, 24 users open an editor, which downloads a file and then calls an API gateway, with a 1.5 s timeout. The gateway serves 30 calls per second, in order, even those that have expired. The download has stalled, and {waiting} users are waiting for it.',
-          fr: 'Chaque seconde, 24 utilisateurs ouvrent un éditeur, qui télécharge un fichier puis appelle une passerelle API, avec un timeout de 1,5 s. La passerelle traite 30 appels par seconde, dans l’ordre, même ceux qui ont expiré. Le téléchargement est bloqué, et {waiting} utilisateurs l’attendent.',
+          en: 'Each second, 24 users open an editor, which downloads a file and then calls an API gateway. The gateway serves its calls in order, even those that have expired. The download has stalled, and {waiting} users are waiting for it.',
+          fr: 'Chaque seconde, 24 utilisateurs ouvrent un éditeur, qui télécharge un fichier puis appelle une passerelle API. La passerelle traite les appels dans l’ordre, même ceux qui ont expiré. Le téléchargement est bloqué, et {waiting} utilisateurs l’attendent.',
         },
         asks: {
-          en: 'The file is about to arrive. What happens to the users who open the editor a few seconds after that?',
-          fr: 'Le fichier va arriver. Qu’arrive-t-il aux utilisateurs qui ouvrent l’éditeur quelques secondes plus tard ?',
+          en: 'The gateway can serve 30 calls per second, and each times out after 1.5 s. The file is about to arrive. What happens to the users who open the editor a few seconds after that?',
+          fr: 'La passerelle peut traiter 30 appels par seconde, et chacun expire après 1,5 s. Le fichier va arriver. Que se passe-t-il pour les utilisateurs qui ouvrent l’éditeur quelques secondes plus tard ?',
         },
         answers: [
           {

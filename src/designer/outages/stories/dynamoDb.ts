@@ -42,12 +42,12 @@ export const dynamoDb: OutageStory = {
       holds: [(now) => failurePercent(now, 'a') > 15, (now) => failurePercent(now, 'b') === 0],
       question: {
         premise: {
-          en: 'Storage servers A and B need a metadata service, which can handle 23 checks per second and normally receives about 12. A check takes 350 ms, times out after 700 ms, and is tried up to 10 times without backoff. A has been cut off from it for 5 seconds.',
-          fr: 'Les serveurs de stockage A et B dépendent d’un service de métadonnées, qui peut traiter 23 contrôles par seconde et en reçoit normalement une douzaine. Un contrôle prend 350 ms, expire après 700 ms, et est tenté jusqu’à 10 fois, sans backoff. A est coupé de ce service depuis 5 secondes.',
+          en: 'Storage servers A and B need a metadata service, which normally receives about 12 requests per second. Each takes 350 ms, and times out after 700 ms. A has been cut off from it for 5 seconds.',
+          fr: 'Les serveurs de stockage A et B dépendent d’un service de métadonnées, qui reçoit normalement une douzaine de requêtes par seconde. Chacune prend 350 ms, et expire après 700 ms. A est coupé de ce service depuis 5 secondes.',
         },
         asks: {
-          en: 'The network is about to recover. Eight seconds later, where will requests be failing?',
-          fr: 'Le réseau va se rétablir. Huit secondes plus tard, où des requêtes échoueront-elles ?',
+          en: 'The metadata service can handle 23 requests per second. Each is tried up to 10 times, without backoff. The network is about to recover. Eight seconds later, where will requests be failing?',
+          fr: 'Le service de métadonnées peut traiter 23 requêtes par seconde, et chacune est tentée jusqu’à 10 fois, sans backoff. Le réseau va se rétablir. Huit secondes plus tard, où des requêtes échoueront-elles ?',
         },
         answers: [
           {

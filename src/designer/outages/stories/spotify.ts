@@ -45,12 +45,12 @@ export const spotify: OutageStory = {
       holds: [(now) => failurePercent(now, 'play') === 0, (now) => loadOf(design, 'popcount', now).longestQueue > 5],
       question: {
         premise: {
-          en: 'One access point, with limited workers and one queue, forwards requests for music and for Popcount, a minor service. Popcount normally handles up to 75 requests per second, but is now slow. Apps send it 10 per second, and try each up to 10 times, with a 0.5 s timeout.',
-          fr: 'Un même point d’accès, avec des workers en nombre limité et une seule file, relaie les requêtes pour la musique et pour Popcount, un service mineur. Popcount traite normalement jusqu’à 75 requêtes par seconde, mais il est devenu lent. Les applis lui en envoient 10 par seconde, tentées chacune jusqu’à 10 fois, avec un timeout de 0,5 s.',
+          en: 'One access point, with limited workers and one queue, forwards requests for music and for Popcount, a minor service. Popcount is now slow. Requests to it time out after 0.5 s.',
+          fr: 'Un même point d’accès, avec des workers en nombre limité et une seule file, relaie les requêtes pour la musique et pour Popcount, un service mineur. Popcount est devenu lent. Les requêtes qui lui sont adressées expirent après 0,5 s.',
         },
         asks: {
-          en: 'Popcount stays slow for a few more seconds, and then gets its normal speed back. What happens to the music?',
-          fr: 'Popcount reste lent quelques secondes, puis retrouve sa vitesse normale. Qu’arrive-t-il à la musique ?',
+          en: 'Apps send Popcount 10 requests per second, and try each up to 10 times. It stays slow for a few more seconds, then gets its normal capacity back, 75 per second. What happens to the music?',
+          fr: 'Les applis envoient à Popcount 10 requêtes par seconde, tentées chacune jusqu’à 10 fois. Il reste lent quelques secondes, puis retrouve sa capacité normale, 75 par seconde. Qu’arrive-t-il à la musique ?',
         },
         answers: [
           {

@@ -77,12 +77,12 @@ export const lagPrediction: readonly Step<LogSettings>[] = [
     },
     question: {
       premise: {
-        en: 'Kafka producers send 60 records per second. Two consumers write them to a database, and can manage about 65 per second between them. The database has been down, so their lag has reached {lag} records.',
-        fr: 'Des producteurs Kafka envoient 60 messages par seconde. Deux consommateurs les écrivent dans une base, et peuvent en traiter environ 65 par seconde à eux deux. La base était en panne, et leur lag atteint {lag} messages.',
+        en: 'Kafka producers send 60 records per second. Two consumers write them to a database. The database has been down, so their lag has reached {lag} records.',
+        fr: 'Des producteurs Kafka envoient 60 messages par seconde. Deux consommateurs les écrivent dans une base. La base était en panne, et leur lag atteint {lag} messages.',
       },
       asks: {
-        en: 'The database is coming back, after a 5-second outage. What will the lag be 13 seconds from now?',
-        fr: 'La base revient, après 5 secondes de panne. Où en sera le lag dans 13 secondes ?',
+        en: 'The database is coming back, after a 5-second outage. Together, the consumers can process about 65 records per second. What will the lag be 13 seconds from now?',
+        fr: 'La base revient, après 5 secondes de panne. À eux deux, les consommateurs peuvent traiter environ 65 messages par seconde. Où en sera le lag dans 13 secondes ?',
       },
       answers: [
         {

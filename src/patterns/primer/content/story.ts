@@ -145,12 +145,12 @@ export const story: Walkthrough<PrimerSettings, PrimerTrace> = {
       },
       question: {
         premise: {
-          en: 'A load balancer hands a crowd’s requests to three servers in turn. It stops using a server that leaves a request unanswered for 0.4 s. No request is ever sent a second time.',
-          fr: 'Un load balancer confie les requêtes d’une foule à trois serveurs, à tour de rôle. Il cesse d’utiliser un serveur qui laisse une requête sans réponse pendant 0,4 s. Aucune requête n’est jamais renvoyée.',
+          en: 'A load balancer hands a crowd’s requests to three servers in turn. It waits 0.4 s for each response. No request is ever sent a second time.',
+          fr: 'Un load balancer confie les requêtes d’une foule à trois serveurs, à tour de rôle. Il attend chaque réponse pendant 0,4 s. Aucune requête n’est jamais renvoyée.',
         },
         asks: {
-          en: 'Two servers would be enough for this crowd. If one of the three crashes, what do the clients notice?',
-          fr: 'Deux serveurs suffiraient pour cette foule. Si l’un des trois plante, que remarquent les clients ?',
+          en: 'Two servers would be enough for this crowd, and the load balancer gives up on a server that leaves a request unanswered. If one of the three crashes, what do the clients notice?',
+          fr: 'Deux serveurs suffiraient pour cette foule, et le load balancer écarte un serveur qui laisse une requête sans réponse. Si l’un des trois plante, que remarquent les clients ?',
         },
         answers: [
           {

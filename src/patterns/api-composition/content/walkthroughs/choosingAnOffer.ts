@@ -64,12 +64,12 @@ export const choosingAnOffer: Walkthrough<CompositionSettings, CompositionTrace>
       },
       question: {
         premise: {
-          en: 'An aggregator requests an offer from four shops in parallel, and returns the cheapest: €{price} from @{shop}. The next cheapest is €11. It does not require an offer from every shop.',
-          fr: 'Un agrégateur demande une offre à quatre vendeurs en parallèle, et renvoie la moins chère : {price} €, chez @{shop}. La suivante est à 11 €. Il n’exige pas une offre de chaque vendeur.',
+          en: 'An aggregator requests an offer from four shops in parallel, and returns the cheapest: €{price} from @{shop}. The next cheapest is €11.',
+          fr: 'Un agrégateur demande une offre à quatre vendeurs en parallèle, et renvoie la moins chère : {price} €, chez @{shop}. La suivante est à 11 €.',
         },
         asks: {
-          en: '@s3, the cheapest, now takes 280 ms to respond. The aggregator’s **deadline** is 200 ms. What will the client get?',
-          fr: '@s3, le moins cher, met maintenant 280 ms à répondre. La **deadline** de l’agrégateur est de 200 ms. Que recevra le client ?',
+          en: '@s3, the cheapest, now takes 280 ms to respond. The aggregator’s **deadline** is 200 ms, and it does not require an offer from every shop. What will the client get?',
+          fr: '@s3, le moins cher, met maintenant 280 ms à répondre. La **deadline** de l’agrégateur est de 200 ms, et il n’exige pas une offre de chaque vendeur. Que recevra le client ?',
         },
         answers: [
           {

@@ -266,12 +266,12 @@ export const composingAPage: Walkthrough<CompositionSettings, CompositionTrace> 
       },
       question: {
         premise: {
-          en: 'A composer builds an order page from five parts, which it requests from five services in parallel. On this network, a message to a crashed service is simply lost.',
-          fr: 'Un composeur construit la page d’une commande à partir de cinq parties, qu’il demande à cinq services en parallèle. Sur ce réseau, un message destiné à un service en panne est simplement perdu.',
+          en: 'A composer builds an order page from five parts, which it requests from five services in parallel.',
+          fr: 'Un composeur construit la page d’une commande à partir de cinq parties, qu’il demande à cinq services en parallèle.',
         },
         asks: {
-          en: 'Now @delivery crashes. The composer requires all five parts and waits at most 200 ms, its **deadline**. What will the client get?',
-          fr: 'Cette fois, @delivery plante. Le composeur exige les cinq parties et attend au plus 200 ms, sa **deadline**. Que recevra le client ?',
+          en: 'Now @delivery crashes, and messages to it are simply lost. The composer requires all five parts and waits at most 200 ms, its **deadline**. What will the client get?',
+          fr: 'Cette fois, @delivery plante, et les messages qui lui sont destinés se perdent. Le composeur exige les cinq parties et attend au plus 200 ms, sa **deadline**. Que recevra le client ?',
         },
         answers: [
           {

@@ -223,12 +223,12 @@ export const singleEntryPoint: Walkthrough<GatewaySettings> = {
       holds: [({ nodes }) => SERVICES.every((id) => nodes[id]?.state === 'idle')],
       question: {
         premise: {
-          en: 'All of a shop’s traffic goes through one API gateway. It allows each caller, including a bot, one request per second, and keeps its counters in memory.',
-          fr: 'Tout le trafic d’une boutique traverse une seule passerelle API. Elle accorde une requête par seconde à chaque appelant, dont un bot, et garde ses compteurs en mémoire.',
+          en: 'All of a shop’s traffic goes through one API gateway. It allows each caller, including a bot, one request per second.',
+          fr: 'Tout le trafic d’une boutique traverse une seule passerelle API. Elle accorde une requête par seconde à chaque appelant, dont un bot.',
         },
         asks: {
-          en: 'To survive a crash, we spread the traffic over three gateways, each with the same rate limit. How much traffic is the bot now allowed?',
-          fr: 'Pour résister à un crash, répartissons le trafic sur trois passerelles, réglées sur la même limite de débit. À quel débit le bot a-t-il droit désormais ?',
+          en: 'To survive a crash, we spread the traffic over three gateways, each with the same rate limit and its counters in memory. How much traffic is the bot now allowed?',
+          fr: 'Pour résister à un crash, répartissons le trafic sur trois passerelles, réglées sur la même limite de débit, avec leurs compteurs en mémoire. À quel débit le bot a-t-il droit désormais ?',
         },
         answers: [
           {

@@ -128,12 +128,12 @@ export const mobileBackend: Walkthrough<BffSettings> = {
       holds: [isMuchSlower],
       question: {
         premise: {
-          en: 'A mobile network has a round trip of 150 ms. With a general-purpose API, a screen needs two successive requests and 40 kB, and loads in {seconds} s. With a backend for frontend (BFF), it needs one request and {kB} kB, and loads in {ms} ms.',
-          fr: 'Sur un réseau mobile, un aller-retour prend 150 ms. Avec une API généraliste, un écran demande deux requêtes successives et 40 ko, et se charge en {seconds} s. Avec un backend for frontend (BFF), il demande une seule requête et {kB} ko, et se charge en {ms} ms.',
+          en: 'On a mobile network, with a general-purpose API, a screen needs 40 kB, and loads in {seconds} s. With a backend for frontend (BFF), it needs {kB} kB, and loads in {ms} ms.',
+          fr: 'Sur un réseau mobile, avec une API généraliste, un écran demande 40 ko, et se charge en {seconds} s. Avec un backend for frontend (BFF), il demande {kB} ko, et se charge en {ms} ms.',
         },
         asks: {
-          en: 'Suppose the mobile network had ten times the **bandwidth**. Would the general-purpose API be about as fast as the BFF?',
-          fr: 'Supposons que le réseau mobile ait dix fois plus de **bande passante**. L’API généraliste serait-elle à peu près aussi rapide que le BFF ?',
+          en: 'The general-purpose API takes two round trips of 150 ms, and the BFF takes one. With ten times the **bandwidth**, would that API be about as fast as the BFF?',
+          fr: 'L’API généraliste demande deux allers-retours de 150 ms, et le BFF un seul. Avec dix fois plus de **bande passante**, cette API serait-elle à peu près aussi rapide que le BFF ?',
         },
         answers: [
           {

@@ -139,12 +139,12 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
       holds: [(now) => now.metrics.wrongAnswers === 0, (now) => now.twin?.metrics.wrongAnswers === 1],
       question: {
         premise: {
-          en: 'Two cash machines, in @a and @b, each hold a replica of an account that had €100. They put availability first (AP), so each paid out €100 during a network partition. Replicas synchronize by exchanging the operations that they have recorded.',
-          fr: 'Deux distributeurs, à @a et à @b, ont chacun un réplica d’un compte qui contenait 100 €. Ils privilégient la disponibilité (AP) : chacun a donc versé 100 € pendant une partition réseau. Les réplicas se synchronisent en échangeant les opérations qu’ils ont enregistrées.',
+          en: 'Two cash machines, in @a and @b, each hold a replica of an account that had €100. They put availability first (AP), so each paid out €100 during a network partition.',
+          fr: 'Deux distributeurs, à @a et à @b, ont chacun un réplica d’un compte qui contenait 100 €. Ils privilégient la disponibilité (AP) : chacun a donc versé 100 € pendant une partition réseau.',
         },
         asks: {
-          en: 'In the AP system, both replicas now show €0. What will they show once the network has healed?',
-          fr: 'Dans le système AP, les deux réplicas indiquent maintenant 0 €. Qu’indiqueront-ils une fois le réseau rétabli ?',
+          en: 'In the AP system, both replicas now show €0. They synchronize by exchanging the operations that they have recorded. What will they show once the network has healed?',
+          fr: 'Dans le système AP, les deux réplicas indiquent maintenant 0 €. Ils se synchronisent en échangeant les opérations qu’ils ont enregistrées. Qu’indiqueront-ils une fois le réseau rétabli ?',
         },
         answers: [
           {
@@ -248,12 +248,12 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
       },
       question: {
         premise: {
-          en: 'Cash machines (ATMs) each hold a replica of an account with €100. We have tried two of them, in @a and @b, and then five. They can put either consistency or availability first. A message between them takes 50 ms.',
-          fr: 'Des distributeurs ont chacun un réplica d’un compte qui contient 100 €. Nous en avons essayé deux, à @a et à @b, puis cinq. Ils peuvent privilégier la cohérence ou la disponibilité. Un message met 50 ms de l’un à l’autre.',
+          en: 'Cash machines (ATMs) each hold a replica of an account with €100. We have tried two of them, in @a and @b, and then five. They can put either consistency or availability first.',
+          fr: 'Des distributeurs ont chacun un réplica d’un compte qui contient 100 €. Nous en avons essayé deux, à @a et à @b, puis cinq. Ils peuvent privilégier la cohérence ou la disponibilité.',
         },
         asks: {
-          en: 'Go back to two ATMs that put availability first, with no partition. @a pays out the €100. A customer in @b asks for the balance 20 ms later. What do they see?',
-          fr: 'Revenons à deux distributeurs qui privilégient la disponibilité, sans partition. @a verse les 100 €. À @b, un client demande le solde 20 ms plus tard. Que voit-il ?',
+          en: 'Go back to two ATMs that put availability first, with no partition. Messages take 50 ms. @a pays out the €100, and 20 ms later a customer in @b asks for the balance. What do they see?',
+          fr: 'Revenons à deux distributeurs qui privilégient la disponibilité, sans partition. Un message met 50 ms. @a verse les 100 €. À @b, un client demande le solde 20 ms plus tard. Que voit-il ?',
         },
         answers: [
           {

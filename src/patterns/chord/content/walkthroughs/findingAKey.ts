@@ -142,12 +142,12 @@ export const findingAKey: Walkthrough<ChordSettings, ChordTrace> = {
       numbers: lastLookup,
       question: {
         premise: {
-          en: 'In a Chord ring, n21 is followed by n32. A node that joins notifies only its successor. Stabilization, which updates the pointers of the other nodes, runs periodically.',
-          fr: 'Dans un anneau Chord, n21 est suivi de n32. Un nœud qui arrive ne prévient que son successeur. La stabilisation, qui met à jour les pointeurs des autres nœuds, s’exécute périodiquement.',
+          en: 'In a Chord ring, n21 is followed by n32. Stabilization, which updates the nodes’ pointers, runs periodically.',
+          fr: 'Dans un anneau Chord, n21 est suivi de n32. La stabilisation, qui met à jour les pointeurs des nœuds, s’exécute périodiquement.',
         },
         asks: {
-          en: 'A new node, @n26, joins and takes over keys 22 to 26 from @n32. Right after that, @n8 looks up key 24. Which node will the lookup return?',
-          fr: 'Un nouveau nœud, @n26, arrive et devient responsable des clés 22 à 26, qui appartenaient à @n32. Juste après, @n8 cherche la clé 24. Quel nœud la recherche va-t-elle renvoyer ?',
+          en: 'A new node, @n26, joins and takes over keys 22 to 26 from @n32, the only node that it notifies. Right after that, @n8 looks up key 24. Which node will the lookup return?',
+          fr: 'Un nouveau nœud, @n26, arrive et devient responsable des clés 22 à 26, qui appartenaient à @n32. Il ne prévient que ce nœud. Juste après, @n8 cherche la clé 24. Quel nœud la recherche va-t-elle renvoyer ?',
         },
         answers: [
           {

@@ -58,12 +58,12 @@ export const cascadingFailure: Walkthrough<BreakerSettings> = {
       },
       question: {
         premise: {
-          en: 'A client with a pool of {pool} threads makes 20 calls per second to a service. A call holds a thread until its response arrives, normally after about {seconds} s. The service can hold 40 calls, counting those in its queue.',
-          fr: 'Un client doté d’un pool de {pool} threads appelle un service 20 fois par seconde. Un appel occupe un thread jusqu’à sa réponse, qui arrive normalement en {seconds} s environ. Le service peut accueillir 40 appels, file d’attente comprise.',
+          en: 'A client with a pool of {pool} threads makes 20 calls per second to a service. A call holds a thread until its response arrives, normally after about {seconds} s.',
+          fr: 'Un client doté d’un pool de {pool} threads appelle un service 20 fois par seconde. Un appel occupe un thread jusqu’à sa réponse, qui arrive normalement en {seconds} s environ.',
         },
         asks: {
-          en: 'The service is about to become 40 times slower. Which will run out of capacity first?',
-          fr: 'Le service va devenir 40 fois plus lent. Lequel sera saturé le premier ?',
+          en: 'The service can hold 40 calls, counting those in its queue. It is about to become 40 times slower. Which will run out of capacity first?',
+          fr: 'Le service peut accueillir 40 appels, file d’attente comprise. Il va devenir 40 fois plus lent. Lequel sera saturé le premier ?',
         },
         answers: [
           {
@@ -148,12 +148,12 @@ export const cascadingFailure: Walkthrough<BreakerSettings> = {
       holds: [(now) => rejectedByPool(now) > 0],
       question: {
         premise: {
-          en: 'A client with 10 threads and no circuit breaker needs to call a service 20 times per second. A call holds a thread while it waits. The service now takes at least 2 s to respond, and the pool has just run out.',
-          fr: 'Un client doté de 10 threads, sans disjoncteur, doit appeler un service 20 fois par seconde. Un appel occupe un thread tant qu’il attend. Le service met maintenant au moins 2 s à répondre, et le pool vient de s’épuiser.',
+          en: 'A client with 10 threads and no circuit breaker calls a service. A call holds a thread while it waits. The service now takes at least 2 s to respond, and the pool has just run out.',
+          fr: 'Un client doté de 10 threads, sans disjoncteur, appelle un service. Un appel occupe un thread tant qu’il attend. Le service met maintenant au moins 2 s à répondre, et le pool vient de s’épuiser.',
         },
         asks: {
-          en: 'Each call has a 1-second **timeout**, after which it releases its thread. How many threads will be busy three seconds from now?',
-          fr: 'Chaque appel a un **timeout** d’une seconde, au bout duquel il libère son thread. Combien de threads seront occupés dans trois secondes ?',
+          en: 'The client needs to make 20 calls per second. Each has a 1-second **timeout**, after which it releases its thread. How many threads will be busy three seconds from now?',
+          fr: 'Le client doit faire 20 appels par seconde. Chacun a un **timeout** d’une seconde, au bout duquel il libère son thread. Combien de threads seront occupés dans trois secondes ?',
         },
         answers: [
           {

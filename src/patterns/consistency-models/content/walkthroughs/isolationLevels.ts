@@ -38,12 +38,12 @@ export const isolationLevels: Walkthrough<ConsistencySettings> = {
       numbers: balances,
       question: {
         premise: {
-          en: '@ben deposits €10 into account x, while @cleo deposits €20. Each deposit is a transaction at the read committed level, which reads the balance and then writes the new one. Both have read €{x}, and @cleo will write last.',
-          fr: '@ben dépose 10 € sur le compte x, pendant que @cleo y dépose 20 €. Chaque dépôt est une transaction au niveau read committed, qui lit le solde puis écrit le nouveau. Tous deux ont lu {x} €, et @cleo écrira la dernière.',
+          en: '@ben deposits €10 into account x, while @cleo deposits €20. Each deposit is a transaction at the read committed level, which reads the balance and then writes the new one. Both have read €{x}.',
+          fr: '@ben dépose 10 € sur le compte x, pendant que @cleo y dépose 20 €. Chaque dépôt est une transaction au niveau read committed, qui lit le solde puis écrit le nouveau. Tous deux ont lu {x} €.',
         },
         asks: {
-          en: 'The store is linearizable, which means that every read returns the latest value. What will x hold when both have finished?',
-          fr: 'Le stockage est linéarisable : chaque lecture renvoie la valeur la plus récente. Que contiendra x quand les deux auront terminé ?',
+          en: 'The store is linearizable, which means that every read returns the latest value. @cleo will write last. What will x hold when both have finished?',
+          fr: 'Le stockage est linéarisable : chaque lecture renvoie la valeur la plus récente. @cleo écrira la dernière. Que contiendra x quand les deux auront terminé ?',
         },
         answers: [
           {

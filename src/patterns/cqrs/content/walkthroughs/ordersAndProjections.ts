@@ -266,12 +266,12 @@ export const ordersAndProjections: Walkthrough<CqrsSettings> = {
       },
       question: {
         premise: {
-          en: 'An event-sourced shop has a read model and a write model. The write model handles orders concurrently. For each one, it reads the events, checks the stock and then appends a new event. It takes no lock, and an append names no expected version.',
-          fr: 'Une boutique en event sourcing a un modèle de lecture et un modèle d’écriture. Ce dernier traite les achats en parallèle. Pour chacun, il lit les événements, vérifie le stock, puis ajoute un événement. Il ne prend aucun verrou, et un ajout n’indique pas de version attendue.',
+          en: 'An event-sourced shop has a read model and a write model. The write model handles orders concurrently. For each one, it reads the events, checks the stock and then appends a new event. An append names no expected version.',
+          fr: 'Une boutique en event sourcing a un modèle de lecture et un modèle d’écriture. Ce dernier traite les achats en parallèle. Pour chacun, il lit les événements, vérifie le stock, puis ajoute un événement. Un ajout n’indique pas de version attendue.',
         },
         asks: {
-          en: 'Now for the write model. There are 100 items in stock. Orders for 60 and 50 items arrive at the same time, and each is checked against the stock. How many items will be sold?',
-          fr: 'Passons au modèle d’écriture. Il y a 100 articles en stock. Deux achats, de 60 et de 50 articles, arrivent en même temps. Le stock est vérifié pour chacun. Combien d’articles seront vendus ?',
+          en: 'The write model takes no lock, and has 100 items in stock. Orders for 60 and 50 items arrive at the same time, and each is checked against the stock. How many items will be sold?',
+          fr: 'Le modèle d’écriture ne prend aucun verrou, et il y a 100 articles en stock. Deux achats, de 60 et de 50 articles, arrivent en même temps. Le stock est vérifié pour chacun. Combien d’articles seront vendus ?',
         },
         answers: [
           {

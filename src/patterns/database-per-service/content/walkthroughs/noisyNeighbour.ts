@@ -57,12 +57,12 @@ export const noisyNeighbour: Walkthrough<DatabaseSettings> = {
       },
       question: {
         premise: {
-          en: 'The Orders, Payments and Reports services share a database with six connections, which queries get in order of arrival. An order’s query is short, and has a timeout of 1.2 s. @reports starts two reports per second, and each holds a connection for 5 seconds.',
-          fr: 'Les services Commandes, Paiements et Rapports partagent une base à six connexions, attribuées dans l’ordre d’arrivée. La requête d’une commande est courte, et a un timeout de 1,2 s. @reports lance deux rapports par seconde, et chacun occupe une connexion pendant 5 secondes.',
+          en: 'The Orders, Payments and Reports services share a database with six connections, which queries get in order of arrival. An order’s query is short. @reports starts two reports per second, and each holds a connection for 5 seconds.',
+          fr: 'Les services Commandes, Paiements et Rapports partagent une base à six connexions, attribuées dans l’ordre d’arrivée. La requête d’une commande est courte. @reports lance deux rapports par seconde, et chacun occupe une connexion pendant 5 secondes.',
         },
         asks: {
-          en: 'The reports keep coming. What will happen to the orders?',
-          fr: 'Les rapports continuent d’arriver. Que vont devenir les commandes ?',
+          en: 'The reports keep coming, and an order’s query has a timeout of 1.2 s. What will happen to the orders?',
+          fr: 'Les rapports continuent d’arriver, et la requête d’une commande a un timeout de 1,2 s. Que vont devenir les commandes ?',
         },
         answers: [
           {

@@ -223,12 +223,12 @@ export const deadOrSlow: Walkthrough<HeartbeatSettings> = {
       ],
       question: {
         premise: {
-          en: 'Three servers each send a monitor one heartbeat per second. We have tried timeouts of 2 s and 5 s. A server’s timeout restarts when the monitor reads its heartbeat. The monitor cannot detect its own pauses, and it handles its timers before its waiting messages.',
-          fr: 'Trois serveurs envoient chacun à un moniteur un heartbeat par seconde. Nous avons essayé des timeouts de 2 s et de 5 s. Celui d’un serveur repart quand le moniteur lit son heartbeat. Le moniteur ne sait pas détecter ses propres pauses, et traite ses temporisateurs avant ses messages en attente.',
+          en: 'Three servers each send a monitor one heartbeat per second. We have tried timeouts of 2 s and 5 s. A server’s timeout restarts when the monitor reads its heartbeat. The monitor cannot detect its own pauses.',
+          fr: 'Trois serveurs envoient chacun à un moniteur un heartbeat par seconde. Nous avons essayé des timeouts de 2 s et de 5 s. Celui d’un serveur repart quand le moniteur lit son heartbeat. Le moniteur ne sait pas détecter ses propres pauses.',
         },
         asks: {
-          en: 'Back to the 2 s timeout, with all servers healthy. The monitor itself now freezes for 5 s. The heartbeats keep arriving. Which servers will it declare dead when it resumes?',
-          fr: 'Revenons au timeout de 2 s, avec des serveurs tous sains. Cette fois, c’est le moniteur qui se fige pendant 5 s. Les heartbeats continuent d’arriver. Quels serveurs déclarera-t-il morts à la reprise ?',
+          en: 'Back to the 2 s timeout. The monitor itself freezes for 5 s, while all the heartbeats keep arriving. When it resumes, it handles its timers first. Which servers will it declare dead?',
+          fr: 'Revenons au timeout de 2 s. C’est le moniteur qui se fige pendant 5 s, et tous les heartbeats continuent d’arriver. À la reprise, il traite d’abord ses temporisateurs. Quels serveurs déclarera-t-il morts ?',
         },
         answers: [
           {

@@ -156,12 +156,12 @@ export const whoServesNow: Walkthrough<LoadBalancingSettings> = {
       },
       question: {
         premise: {
-          en: 'Four servers share a database. Every second, the load balancer tests each one with a health check, which includes a 25 ms database query and takes about 80 ms in all. A check times out after 500 ms, and three consecutive failures remove a server, without exception.',
-          fr: 'Quatre serveurs partagent une base de données. Chaque seconde, le load balancer teste chacun par un health check, qui interroge la base pendant 25 ms et dure environ 80 ms en tout. Un test expire après 500 ms, et trois échecs consécutifs font retirer un serveur, sans exception.',
+          en: 'Four servers share a database. Every second, the load balancer tests each one with a health check, which includes a database query and normally takes about 80 ms in all. A check times out after 500 ms, and three consecutive failures remove a server, without exception.',
+          fr: 'Quatre serveurs partagent une base de données. Chaque seconde, le load balancer teste chacun par un health check, qui interroge la base et dure normalement environ 80 ms en tout. Un test expire après 500 ms, et trois échecs consécutifs font retirer un serveur, sans exception.',
         },
         asks: {
-          en: 'The database becomes 20 times slower, but the servers themselves are fine. Which ones are still in rotation five seconds later?',
-          fr: 'La base de données devient 20 fois plus lente, mais les serveurs fonctionnent bien. Lesquels sont encore en service cinq secondes plus tard ?',
+          en: 'A database query now takes 500 ms instead of 25 ms, but the servers themselves are fine. Which ones are still in rotation five seconds later?',
+          fr: 'La base de données répond désormais en 500 ms au lieu de 25 ms, mais les serveurs fonctionnent bien. Lesquels sont encore en service cinq secondes plus tard ?',
         },
         answers: [
           {
@@ -214,12 +214,12 @@ export const whoServesNow: Walkthrough<LoadBalancingSettings> = {
       holds: [areAllUnhealthy],
       question: {
         premise: {
-          en: 'Four servers share a database, which one request in five uses. Its queries now take 500 ms instead of 25 ms, and a request times out after 1 s. The health checks also query it, and time out sooner, so the load balancer has removed every server. All requests fail.',
-          fr: 'Quatre serveurs partagent une base de données, dont une requête sur cinq a besoin. Elle répond maintenant en 500 ms au lieu de 25 ms, et une requête expire après 1 s. Les health checks l’interrogent aussi, et expirent plus tôt : le load balancer a donc retiré tous les serveurs, et rejette toutes les requêtes.',
+          en: 'Four servers share a database, which one request in five uses. Its queries now take 500 ms instead of 25 ms. The health checks also query it, and time out, so the load balancer has removed every server. All requests fail.',
+          fr: 'Quatre serveurs partagent une base de données, dont une requête sur cinq a besoin. Elle répond maintenant en 500 ms au lieu de 25 ms. Les health checks l’interrogent aussi, et expirent : le load balancer a donc retiré tous les serveurs, et rejette toutes les requêtes.',
         },
         asks: {
-          en: 'Suppose the health checks had tested only the server itself. How many requests would have failed?',
-          fr: 'Supposons que les health checks n’aient testé que le serveur lui-même. Combien de requêtes auraient échoué ?',
+          en: 'A user’s request times out after 1 s. Suppose the health checks had tested only the server itself. How many requests would have failed?',
+          fr: 'La requête d’un utilisateur expire après 1 s. Supposons que les health checks n’aient testé que le serveur lui-même. Combien de requêtes auraient échoué ?',
         },
         answers: [
           {

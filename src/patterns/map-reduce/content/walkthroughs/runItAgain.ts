@@ -162,12 +162,12 @@ export const runItAgain: Walkthrough<MapReduceSettings> = {
       holds: [isCorrect],
       question: {
         premise: {
-          en: 'In a MapReduce word count, the reduce task R1 counts the word “mi”, which occurs 4 times. @w1 paused during R1, so another worker redid it, and the job finished. Each attempt writes a temporary file, and renames it at the end.',
-          fr: 'Dans un comptage de mots MapReduce, la tâche reduce R1 compte le mot « mi », qui apparaît 4 fois. @w1 s’est figé pendant R1 : un autre worker l’a refaite, et le job est terminé. Chaque tentative écrit un fichier temporaire, qu’elle renomme à la fin.',
+          en: 'In a MapReduce word count, the reduce task R1 counts the word “mi”, which occurs 4 times. @w1 paused during R1, so another worker redid it, and the job finished.',
+          fr: 'Dans un comptage de mots MapReduce, la tâche reduce R1 compte le mot « mi », qui apparaît 4 fois. @w1 s’est figé pendant R1 : un autre worker l’a refaite, et le job est terminé.',
         },
         asks: {
-          en: '@w1 wakes up and finishes R1. What does the output then say about “mi”?',
-          fr: '@w1 se réveille et termine R1. Que dit alors la sortie au sujet de « mi » ?',
+          en: 'Each attempt writes a temporary file, and renames it at the end. @w1 wakes up and finishes R1. What does the output then say about “mi”?',
+          fr: 'Chaque tentative écrit un fichier temporaire, qu’elle renomme à la fin. @w1 se réveille et termine R1. Que dit alors la sortie au sujet de « mi » ?',
         },
         answers: [
           {

@@ -64,12 +64,12 @@ export const newRequiredField: Walkthrough<VersioningSettings> = {
       holds: [(now) => readBy(now, 'c1') === 2 && readBy(now, 'c2') === 2],
       question: {
         premise: {
-          en: 'Two producers write orders to a topic, and two consumers read them. In version 1 of the schema, a message has an order number and a price. A consumer ignores any field that it does not know.',
-          fr: 'Deux producteurs écrivent des commandes dans un topic, et deux consommateurs les lisent. Dans la version 1 du schéma, un message porte un numéro de commande et un prix. Un consommateur ignore les champs qu’il ne connaît pas.',
+          en: 'Two producers write orders to a topic, and two consumers read them. In version 1 of the schema, a message has an order number and a price.',
+          fr: 'Deux producteurs écrivent des commandes dans un topic, et deux consommateurs les lisent. Dans la version 1 du schéma, un message porte un numéro de commande et un prix.',
         },
         asks: {
-          en: 'Version 2 adds a **required field**, the currency. We can only upgrade one node at a time. Which side should we start with?',
-          fr: 'La version 2 ajoute un **champ obligatoire**, la devise. On ne peut mettre à jour qu’un nœud à la fois. Par quel côté faut-il commencer ?',
+          en: 'Version 2 adds a **required field**, the currency. A consumer ignores any field that it does not know. We can only upgrade one node at a time. Which side should we start with?',
+          fr: 'La version 2 ajoute un **champ obligatoire**, la devise. Un consommateur ignore les champs qu’il ne connaît pas. On ne peut mettre à jour qu’un nœud à la fois. Par quel côté faut-il commencer ?',
         },
         answers: [
           {

@@ -233,12 +233,12 @@ export const acksAndFailover: Walkthrough<LogSettings, LogTrace> = {
       shows: 'picture',
       question: {
         premise: {
-          en: 'With acks=1, a Kafka leader crashed, and record B was lost because no follower had copied it. We replay this with acks=all, and the producer’s usual retries. The leader, @b1, appends B, but the links to its two in-sync followers are cut.',
-          fr: 'Avec acks=1, un leader Kafka a planté, et le message B a été perdu, car aucun follower ne l’avait copié. On rejoue la scène avec acks=all, et les retries habituels du producteur. Le leader, @b1, ajoute B à son journal, mais les liens vers ses deux followers synchronisés sont coupés.',
+          en: 'With acks=1, a Kafka leader crashed, and record B was lost because no follower had copied it. We replay this with acks=all. The leader, @b1, appends B, but the links to its two in-sync followers are cut.',
+          fr: 'Avec acks=1, un leader Kafka a planté, et le message B a été perdu, car aucun follower ne l’avait copié. On rejoue la scène avec acks=all. Le leader, @b1, ajoute B à son journal, mais les liens vers ses deux followers synchronisés sont coupés.',
         },
         asks: {
-          en: 'Once again, only @b1 has B, and it is about to crash. What will happen to B this time?',
-          fr: 'Cette fois encore, seul @b1 possède B, et il va planter. Que deviendra B ?',
+          en: 'Once again, only @b1 has B, and it is about to crash. The producer has its usual retries. What will happen to B this time?',
+          fr: 'Cette fois encore, seul @b1 possède B, et il va planter. Le producteur a ses retries habituels. Que deviendra B ?',
         },
         answers: [
           {

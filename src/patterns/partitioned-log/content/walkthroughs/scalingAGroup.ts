@@ -78,12 +78,12 @@ export const scalingAGroup: Walkthrough<LogSettings> = {
       holds: [hasRateOf(1)],
       question: {
         premise: {
-          en: '@c1 is alone in its Kafka consumer group, so it reads all three partitions, and it cannot keep up. The group uses the range assignor, with the original (eager) rebalance protocol.',
-          fr: '@c1 est seul dans son groupe de consommateurs Kafka : il lit donc les trois partitions, et n’arrive pas à suivre. Le groupe utilise l’attribution « range », avec le protocole de rééquilibrage d’origine (« eager »).',
+          en: '@c1 is alone in its Kafka consumer group, so it reads all three partitions, and it cannot keep up. The group uses the range assignor.',
+          fr: '@c1 est seul dans son groupe de consommateurs Kafka : il lit donc les trois partitions, et n’arrive pas à suivre. Le groupe utilise l’attribution « range ».',
         },
         asks: {
-          en: '@c2 joins the group to help, so the partitions must be reassigned. What does @c1 do in the meantime?',
-          fr: 'Le @c2 rejoint le groupe en renfort, et il faut donc réattribuer les partitions. Que fait le @c1 pendant ce temps ?',
+          en: '@c2 joins the group to help, so the partitions must be reassigned, with Kafka’s original (eager) protocol. What does @c1 do in the meantime?',
+          fr: 'Le @c2 rejoint le groupe en renfort, et il faut donc réattribuer les partitions, avec le protocole d’origine de Kafka (« eager »). Que fait le @c1 pendant ce temps ?',
         },
         answers: [
           {
@@ -232,12 +232,12 @@ export const scalingAGroup: Walkthrough<LogSettings> = {
       holds: [hasRateOf(3)],
       question: {
         premise: {
-          en: 'A Kafka consumer group has four equally fast consumers, for a topic with three partitions. The group cannot keep up with the producer. Its session timeout is 2 s.',
-          fr: 'Un groupe de consommateurs Kafka compte quatre consommateurs de même vitesse, pour un topic à trois partitions. Le groupe n’arrive pas à suivre le producteur. Son timeout de session est de 2 s.',
+          en: 'A Kafka consumer group has four equally fast consumers, for a topic with three partitions. The group cannot keep up with the producer.',
+          fr: 'Un groupe de consommateurs Kafka compte quatre consommateurs de même vitesse, pour un topic à trois partitions. Le groupe n’arrive pas à suivre le producteur.',
         },
         asks: {
-          en: '@c2 is about to crash, and will not restart. How fast will the group be five seconds later?',
-          fr: 'Le @c2 va planter, et ne redémarrera pas. Quel sera le débit du groupe cinq secondes plus tard ?',
+          en: '@c2 is about to crash, and will not restart. The group waits 2 s for a silent member (its session timeout). How fast will the group be five seconds later?',
+          fr: 'Le @c2 va planter, et ne redémarrera pas. Le groupe attend 2 s un membre silencieux (timeout de session). Quel sera son débit cinq secondes plus tard ?',
         },
         answers: [
           {

@@ -219,12 +219,12 @@ export const bottleneck: Walkthrough<PipelineSettings> = {
       holds: [(now) => now.metrics.fallen === 0],
       question: {
         premise: {
-          en: 'Three pricing workers take orders from a queue, which redelivers any order that is not confirmed within a second. One worker crashed while processing an order, and another took over. In this system, a lock never expires, and a worker waits for any lock that it needs.',
-          fr: 'Trois workers calculent le prix de commandes prises dans une file, qui relivre toute commande non confirmée en une seconde. L’un a planté en traitant une commande, et un autre a pris le relais. Dans ce système, un verrou n’expire jamais, et un worker attend celui dont il a besoin.',
+          en: 'Three pricing workers take orders from a queue, which redelivers any order that is not confirmed within a second. One worker crashed while processing an order, and another took over. In this system, a worker waits for any lock that it needs.',
+          fr: 'Trois workers calculent le prix de commandes prises dans une file, qui relivre toute commande non confirmée en une seconde. L’un a planté en traitant une commande, et un autre a pris le relais. Dans ce système, un worker attend tout verrou dont il a besoin.',
         },
         asks: {
-          en: 'Now suppose that a worker locks each order in a central store while it processes it. After the same crash, how many of the other two pricing workers keep working?',
-          fr: 'Supposons maintenant qu’un worker verrouille chaque commande dans un stockage central pendant qu’il la traite. Après le même crash, il reste deux workers à l’étape du prix. Combien continuent de travailler ?',
+          en: 'Now a worker locks each order in a central store while it processes it, and locks never expire. After the same crash, how many of the other two pricing workers keep working?',
+          fr: 'Un worker verrouille maintenant chaque commande qu’il traite, dans un stockage central où les verrous n’expirent jamais. Après le même crash, combien des deux autres workers de l’étape du prix travaillent encore ?',
         },
         answers: [
           {

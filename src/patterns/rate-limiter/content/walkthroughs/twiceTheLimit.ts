@@ -130,12 +130,12 @@ export const twiceTheLimit: Walkthrough<RateLimiterSettings> = {
       },
       question: {
         premise: {
-          en: 'A service can process about 3 requests per second, and its queue has room for 20. A runaway script keeps sending it 7 per second. For now, a rate limiter admits 2 per second and rejects the rest.',
-          fr: 'Un service peut traiter environ 3 requêtes par seconde, et sa file a 20 places. Un script qui s’est emballé lui en envoie 7 par seconde, sans arrêt. Pour l’instant, un limiteur de débit en admet 2 par seconde et rejette les autres.',
+          en: 'A service’s queue has room for 20 requests. A runaway script keeps sending the service 7 per second. For now, a rate limiter admits 2 per second and rejects the rest.',
+          fr: 'La file d’un service a 20 places. Un script qui s’est emballé envoie à ce service 7 requêtes par seconde, sans arrêt. Pour l’instant, un limiteur de débit en admet 2 par seconde et rejette les autres.',
         },
         asks: {
-          en: 'Suppose we remove the limiter, and let the requests wait in the service’s queue instead. What happens to that queue?',
-          fr: 'Retirons le limiteur, et laissons les requêtes attendre dans la file du service. Que devient cette file ?',
+          en: 'The service can process about 3 requests per second. Suppose we remove the limiter, and let the requests wait in the service’s queue instead. What happens to that queue?',
+          fr: 'Le service peut traiter environ 3 requêtes par seconde. Retirons le limiteur, et laissons les requêtes attendre dans sa file. Que devient cette file ?',
         },
         answers: [
           {

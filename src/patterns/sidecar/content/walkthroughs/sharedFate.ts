@@ -92,12 +92,12 @@ export const sharedFate: Walkthrough<SidecarSettings> = {
       },
       question: {
         premise: {
-          en: 'As a required step of each order, an app writes a log line to a volume that it shares with a sidecar. The sidecar moves these lines to a central collector, but its link to the collector is cut. The volume is half full.',
-          fr: 'Pour chaque commande, une application doit écrire une ligne de log sur un volume qu’elle partage avec un sidecar. Le sidecar transfère ces lignes à un collecteur central, mais son lien vers celui-ci est coupé. Le volume est à moitié plein.',
+          en: 'For each order, an app writes a log line to a volume that it shares with a sidecar. The sidecar moves these lines to a central collector, but its link to the collector is cut. The volume is half full.',
+          fr: 'Pour chaque commande, une application écrit une ligne de log sur un volume qu’elle partage avec un sidecar. Le sidecar transfère ces lignes à un collecteur central, mais son lien vers celui-ci est coupé. Le volume est à moitié plein.',
         },
         asks: {
-          en: 'No log line is ever deleted before it has been shipped. What happens to new orders once the volume is full?',
-          fr: 'Aucune ligne de log n’est supprimée avant d’avoir été envoyée. Que deviennent les nouvelles commandes une fois le volume plein ?',
+          en: 'Logging is a required step of each order, and no line is ever deleted before it has been shipped. What happens to new orders once the volume is full?',
+          fr: 'Chaque commande doit être inscrite dans le log, et aucune ligne n’est supprimée avant d’avoir été envoyée. Que deviennent les nouvelles commandes une fois le volume plein ?',
         },
         answers: [
           {
@@ -172,8 +172,8 @@ export const sharedFate: Walkthrough<SidecarSettings> = {
         fr: 'Un pod conserve toutes ses lignes, l’autre supprime les plus anciennes. Comparez ce que perd chacun.',
       },
       says: {
-        en: 'Here are both policies during the same outage. The pod that keeps every log line has rejected {failed} orders. The pod that deletes the oldest lines has accepted every order, but has lost {lost} lines.',
-        fr: 'Voici les deux politiques face à la même panne. Le pod qui conserve tous ses logs a rejeté {failed} commandes. Celui qui supprime les lignes les plus anciennes a accepté toutes les commandes, mais il a perdu {lost} lignes.',
+        en: 'Here are both policies, later in the same outage. The pod that keeps every log line has rejected {failed} orders. The pod that deletes the oldest lines has accepted every order, but has lost {lost} lines.',
+        fr: 'Voici les deux politiques, un peu plus tard dans la même panne. Le pod qui conserve tous ses logs a rejeté {failed} commandes. Celui qui supprime les lignes les plus anciennes a accepté toutes les commandes, mais il a perdu {lost} lignes.',
       },
       short: {
         en: 'When the volume is full, you lose either orders or log lines.',

@@ -35,12 +35,12 @@ export const wastedWork: Walkthrough<TimeoutSettings> = {
       holds: [(now) => serversHolding(now, 1) === 3],
       question: {
         premise: {
-          en: 'A client calls a shop, which calls a payment service, which calls a bank. Each server has a single worker thread, which stays busy until its response comes back. A server that crashes forgets its calls, and its caller is not notified.',
-          fr: 'Un client appelle une boutique, qui appelle un service de paiement, qui appelle une banque. Chaque serveur n’a qu’un thread, occupé jusqu’au retour de sa réponse. Un serveur qui plante oublie ses appels, et son appelant n’en est pas averti.',
+          en: 'A client calls a shop, which calls a payment service, which calls a bank. Each server has a single worker thread, which stays busy until its response comes back. A server that crashes forgets its calls.',
+          fr: 'Un client appelle une boutique, qui appelle un service de paiement, qui appelle une banque. Chaque serveur n’a qu’un thread, occupé jusqu’au retour de sa réponse. Un serveur qui plante oublie ses appels.',
         },
         asks: {
-          en: 'The client makes one call per second, and callers wait for as long as it takes. During the next call, the bank will crash and restart. When will calls succeed again?',
-          fr: 'Le client fait un appel par seconde, et les appelants attendent sans limite. Pendant le prochain appel, la banque va tomber en panne, puis redémarrer. Quand les appels aboutiront-ils à nouveau ?',
+          en: 'The client makes one call per second, and callers wait for as long as it takes. During the next call, the bank will crash and restart, notifying nobody. When will calls succeed again?',
+          fr: 'Le client fait un appel par seconde, et les appelants attendent sans limite. Pendant le prochain appel, la banque va tomber en panne, puis redémarrer sans prévenir personne. Quand les appels aboutiront-ils à nouveau ?',
         },
         answers: [
           {

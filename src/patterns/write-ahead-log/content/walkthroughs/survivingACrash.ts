@@ -63,12 +63,12 @@ export const survivingACrash: Walkthrough<WalSettings, WalTrace> = {
       },
       question: {
         premise: {
-          en: 'A database appends each write to a log, and calls fsync before replying. It starts at 0 ms, and receives four writes, evenly spaced from 155 ms to 245 ms. Its machine crashes at 280 ms, and all four writes survive.',
-          fr: 'Une base ajoute chaque écriture à un journal, et appelle fsync avant de répondre. Elle démarre à 0 ms, et reçoit quatre écritures, régulièrement espacées de 155 ms à 245 ms. Sa machine plante à 280 ms, et les quatre écritures survivent.',
+          en: 'A database appends each write to a log, and calls fsync before replying. It starts at 0 ms, and receives four evenly spaced writes. Its machine then crashes, and all four writes survive.',
+          fr: 'Une base ajoute chaque écriture à un journal, et appelle fsync avant de répondre. Elle démarre à 0 ms, et reçoit quatre écritures régulièrement espacées. Sa machine plante ensuite, et les quatre écritures survivent.',
         },
         asks: {
-          en: 'An fsync is slow. Suppose the database still appends each write to its log, but replies immediately and calls fsync only every 200 ms. Which writes survive the same crash?',
-          fr: 'Un fsync est lent. Supposons que la base ajoute toujours chaque écriture à son journal, mais réponde immédiatement et n’appelle fsync que toutes les 200 ms. Quelles écritures survivent au même crash ?',
+          en: 'An fsync is slow. Suppose the database logs each write and replies immediately, but calls fsync only every 200 ms. The writes arrive from 155 ms to 245 ms. Which survive a crash at 280 ms?',
+          fr: 'Un fsync est lent. Supposons que la base journalise chaque écriture et réponde aussitôt, mais n’appelle fsync que toutes les 200 ms. Les écritures arrivent de 155 à 245 ms. Lesquelles survivent à un crash à 280 ms ?',
         },
         answers: [
           {
