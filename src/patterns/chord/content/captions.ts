@@ -24,11 +24,13 @@ export function captions(settings: ChordSettings): Captions {
   return aboutHeldRequest(all, settings)
 }
 
-function describeEndedLookup({ ended, live, joining }: RingView, { requestRate }: ChordSettings): Caption | null {
+function describeEndedLookup(ring: RingView, { requestRate }: ChordSettings): Caption | null {
+  const { ended, latest, live, joining } = ring
   if (!ended || !live.includes(ended.origin)) return null
   if (joining.includes(ended.origin)) return describeRefusal(ended)
   const caption = describeLookup(ended)
-  if (requestRate === 0) return caption
+  // The picture may have moved on to a later lookup. A wrong result is told all the same.
+  if (requestRate === 0) return ended === latest || caption.explains ? caption : null
   // Under steady traffic, a caption for every lookup would keep the playback slow.
   return { ...caption, once: `${ended.status} ${ended.status === 'wrong' && ended.result?.owner}` }
 }
