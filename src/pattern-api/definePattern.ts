@@ -184,6 +184,8 @@ export interface Pattern extends Model {
   readonly describeChange?: ChangeDescriber
   /** Says what the client has learned from a request that has succeeded, or that it has only handed work in. */
   describeResult?(request: EndedRequest, variant: string): RequestResult | undefined
+  /** Where a confirmed write can still be lost, true for such a write. It is then "acknowledged", not "succeeded". */
+  acknowledgesWrite?(request: EndedRequest): boolean
   /** The rules that give its status, and the marks of its requests. */
   impact?(settings: Settings, variant: string): StatusRules
   /** In a run with a learner's program, makes a problem of the trace more precise by reading that program. */
@@ -248,7 +250,7 @@ export type PatternDefinition<List extends readonly Parameter[]> = NoInfer<Setti
     Pattern,
     'card' | 'roles' | 'untilMs' | 'speed' | 'describeRecord' | 'describeChange' | 'signedMetrics' | 'ratioMetrics'
   > &
-  Partial<Pick<Pattern, 'operations' | 'describeResult' | 'usualFaults' | 'comparesVariants'>> & {
+  Partial<Pick<Pattern, 'operations' | 'describeResult' | 'acknowledgesWrite' | 'usualFaults' | 'comparesVariants'>> & {
     readonly parameters: List
   }
 

@@ -1,4 +1,4 @@
-// Values for a pattern's `describeResult`.
+// Values for a pattern's `describeResult` and `acknowledgesWrite`.
 import type { RequestResult } from '../pattern-api/requestButton.ts'
 import type { EndedRequest } from '../pattern-api/status.ts'
 import { formatShortValue } from '../sim/formatValue.ts'
@@ -27,4 +27,9 @@ export function describeValue(value: Json): LocalizedText {
 /** For a store whose operation `get` returns a key's value. */
 export function describeRead({ operation, completed }: EndedRequest): LocalizedText | undefined {
   return operation.type === 'get' ? describeValue(completed.value) : undefined
+}
+
+/** For a store whose other operations all write. */
+export function isWrite({ operation }: EndedRequest): boolean {
+  return operation.type !== 'get' && operation.type !== 'list'
 }

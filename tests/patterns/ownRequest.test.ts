@@ -79,8 +79,8 @@ function listWays(trace: readonly TraceEvent[]): Map<number, number[]> {
 }
 
 const OUTCOME_WORDS = {
-  ok: /: (succeeded|accepted|partial response|failed) /,
-  fail: /: (failed |not sent)/,
+  ok: /: (succeeded|accepted|acknowledged|partial response|failed) /,
+  fail: /: (failed |rejected by |.+ from |not sent)/,
   unknown: /: (timed out|outcome unknown) /,
 }
 
@@ -112,6 +112,10 @@ function expectFollowed(pattern: Pattern, spec: Omit<RunSpec, 'untilMs'>, isHeal
   if (lastWaiting >= line.at) expect(lineAt(lastWaiting), where).toMatch(/: waiting$/)
   if (!end) return
   expect(lineAt(end.t), where).toMatch(OUTCOME_WORDS[end.outcome])
+  const { family, id } = pattern.card
+  const canLoseWrites = family === 'replication' || id === 'write-ahead-log' || id === 'split-brain'
+  if (end.outcome === 'ok' && !lineAt(end.t).includes('declined'))
+    expect(lineAt(end.t).includes(': acknowledged '), where).toBe(canLoseWrites && line.operation !== 'get')
   if (end.t > line.at && !lineAt(end.t).endsWith('not sent'))
     expect(lineAt(end.t), where).toContain(` after ${formatDuration(end.t - line.at).en}`)
   for (const lang of ['en', 'fr'] as const) expect(lineAt(end.t, lang), where).not.toMatch(/undefined|null|NaN|@|\[/)
@@ -152,6 +156,27 @@ test.each([
   ],
   ['distributed-cache', [], /: succeeded after \d+ ms \(price: €\d+\)$/, /\(prix\s: \d+\s€\)$/],
   ['message-queue', [], /^Send a message: accepted after/, /: requête acceptée après/],
+  ['leader-follower', [], /: acknowledged after/, /: écriture acquittée après/],
+  ['split-brain', [], /: acknowledged after .* \(ticket: \d+\)$/, /: écriture acquittée après .*\(billet/],
+  [
+    'circuit-breaker',
+    ['do breaker forceOpen at 1s'],
+    /: rejected by the breaker after 2 ms$/,
+    /: rejet par le disjoncteur après 2\sms$/,
+  ],
+  [
+    'circuit-breaker',
+    ['fail 100% at service from 2500ms'],
+    /: error from the service after/,
+    /: erreur du service après/,
+  ],
+  ['circuit-breaker', ['crash breaker at 2500ms'], /: failed after .* \(timeout\)$/, /: échec après .* \(timeout\)$/],
+  [
+    'api-gateway',
+    ['crash products at 2s', 'crash orders at 2s', 'crash users at 2s'],
+    /: 50\d from the gateway after/,
+    /: erreur 50\d de la passerelle après/,
+  ],
   ['retry', ['crash service at 1s'], /: timed out after/, /: timeout après/],
   ['retry', ['crash client at 2600ms'], /: outcome unknown after 63 ms$/, /: issue inconnue après/],
   ['retry', ['crash client at 1s'], /: not sent$/, /: requête non envoyée$/],
@@ -160,6 +185,27 @@ test.each([
   const pressed = press(pattern, { ...yourTurnOf(pattern), interventions })
   expect(pressed?.lineAt(Number.POSITIVE_INFINITY)).toMatch(en)
   expect(pressed?.lineAt(Number.POSITIVE_INFINITY, 'fr')).toMatch(fr)
+})
+
+test('a saga names the service that refused it, and not one whose compensation was retried', async () => {
+  const pattern = (await loadPattern('saga')) as Pattern
+  const interventions = ['do payment refuseNext at 2s', 'fail 100% at stock from 2850ms to 3200ms']
+  const pressed = press(pattern, { ...yourTurnOf(pattern), parameters: { requestRate: 0 }, interventions })
+  expect(pressed?.trace.filter(isSending).map(({ message }) => message.type)).toContain('error')
+  expect(pressed?.lineAt(Number.POSITIVE_INFINITY)).toMatch(
+    /: refusal from the Payment service after .* \(compensated\)$/,
+  )
+})
+
+test.each([
+  ['cap', 'ask a withdraw amount=5000 at 1s'],
+  ['consistency-models', 'ask ann withdraw x=5000 at 1s'],
+])('in %s, a withdrawal that is declined is not acknowledged', async (id, line) => {
+  const pattern = (await loadPattern(id)) as Pattern
+  const { trace } = simulateSpec(pattern, { parameters: { requestRate: 0 }, interventions: [line], untilMs: 5000 })
+  const completed = trace.find((event) => event.type === 'operation.completed') ?? expect.fail('No response.')
+  const request = { ...completed, operation: { type: 'withdraw' }, invoked: 0, completed }
+  expect([completed.outcome, pattern.acknowledgesWrite?.(request)]).toEqual(['ok', false])
 })
 
 test('a trace that arrives in batches, and is then forked, gives what it gives at once', async () => {
@@ -213,4 +259,21 @@ test('Chord’s picture stays on the lookup until a moment after it has ended', 
   const endUs = completed?.t ?? 0
   expect([endUs - 1, endUs + 1_900_000].map(shownAt)).toEqual([id, id])
   expect(shownAt(endUs + 4_000_000)).not.toBe(id)
+})
+
+test('Chord’s captions leave a scripted lookup once the picture has moved on to the user’s', async () => {
+  const pattern = (await loadPattern('chord')) as Pattern
+  const interventions = ['ask n8 lookup key=54 at 100ms', 'ask n1 lookup key=59 at 101ms']
+  const { trace, settings, run } = simulateSpec(pattern, {
+    parameters: { requestRate: 0 },
+    interventions,
+    untilMs: 3000,
+  })
+  const { start, next } = pattern.captions(settings, run.variant)
+  const keys: (string | undefined)[] = []
+  trace.reduce(
+    (state, event, id) => next(state, event, ({ says }) => keys.push(/key (\d+)/.exec(says.en)?.[1]), id),
+    start,
+  )
+  expect(keys).toEqual(['54', '59', '59'])
 })

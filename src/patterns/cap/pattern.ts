@@ -8,7 +8,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
-import { describeResult } from './content/describeResult.ts'
+import { acknowledgesWrite, describeResult } from './content/describeResult.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
@@ -81,6 +81,7 @@ export default definePattern({
   claims,
   remedies,
   describeResult,
+  acknowledgesWrite,
   impact: statusRules,
   captions,
   metrics,

@@ -1,7 +1,7 @@
 // Chain replication, with CRAQ: writes enter at the head of a line of servers, and are committed at its tail.
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
-import { describeRead } from '../../pattern-parts/requestResults.ts'
+import { describeRead, isWrite } from '../../pattern-parts/requestResults.ts'
 import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
@@ -26,6 +26,7 @@ export default definePattern({
   claims,
   remedies,
   describeResult: describeRead,
+  acknowledgesWrite: isWrite,
   impact: statusRules,
   captions,
   situations,

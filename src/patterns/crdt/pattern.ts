@@ -29,6 +29,7 @@ export default definePattern({
   workload,
   claims,
   remedies,
+  acknowledgesWrite: () => true,
   impact: statusRules,
   describeRecord,
   describeChange,

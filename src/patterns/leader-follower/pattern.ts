@@ -2,7 +2,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { newValue } from '../../pattern-api/requestButton.ts'
-import { describeRead } from '../../pattern-parts/requestResults.ts'
+import { describeRead, isWrite } from '../../pattern-parts/requestResults.ts'
 import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
@@ -31,6 +31,7 @@ export default definePattern({
   claims,
   remedies,
   describeResult: describeRead,
+  acknowledgesWrite: isWrite,
   impact: statusRules,
   captions,
   charts,

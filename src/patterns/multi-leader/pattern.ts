@@ -2,7 +2,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { WRITE_A_VALUE } from '../../pattern-api/requestButton.ts'
-import { describeRead } from '../../pattern-parts/requestResults.ts'
+import { describeRead, isWrite } from '../../pattern-parts/requestResults.ts'
 import { linkFactory, mesh } from '../../pattern-parts/topologies.ts'
 import { withDe } from '../../text/grammar.ts'
 import { nodeName, properName } from '../../text/nodeNames.ts'
@@ -44,6 +44,7 @@ export default definePattern({
   claims,
   remedies,
   describeResult: describeRead,
+  acknowledgesWrite: isWrite,
   impact: statusRules,
   captions,
   describeRecord,

@@ -2,7 +2,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { newValue } from '../../pattern-api/requestButton.ts'
-import { describeRead } from '../../pattern-parts/requestResults.ts'
+import { describeRead, isWrite } from '../../pattern-parts/requestResults.ts'
 import { pick } from '../../sim/random.ts'
 import { claims } from './claims/claims.ts'
 import { describeChange } from './claims/evidence.ts'
@@ -57,6 +57,7 @@ export default definePattern({
   claims,
   remedies,
   describeResult: describeRead,
+  acknowledgesWrite: isWrite,
   impact: statusRules,
   describeChange,
   charts,

@@ -44,6 +44,7 @@ export default definePattern({
   claims,
   remedies,
   describeResult: ({ completed }) => nameResult('ticket', 'billet', String(completed.value)),
+  acknowledgesWrite: () => true,
   impact: statusRules,
   captions,
   metrics,

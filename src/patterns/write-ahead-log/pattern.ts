@@ -2,7 +2,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { inTurn } from '../../pattern-api/requestButton.ts'
-import { describeRead } from '../../pattern-parts/requestResults.ts'
+import { describeRead, isWrite } from '../../pattern-parts/requestResults.ts'
 import { takesNumber } from '../../pattern-parts/takesNumber.ts'
 import { CLIENT_NAME, linkFactory } from '../../pattern-parts/topologies.ts'
 import { nodeName } from '../../text/nodeNames.ts'
@@ -55,6 +55,7 @@ export default definePattern({
   challenges,
   remedies,
   describeResult: describeRead,
+  acknowledgesWrite: isWrite,
   impact: statusRules,
   situations,
   usualFaults: ['crash', 'diskCorrupt', 'diskFull'],

@@ -192,7 +192,7 @@ test.describe('the request button', () => {
     await page.keyboard.press('Shift+P')
     await page.locator('[data-projector-tools]').getByRole('button', { name: 'Write a value' }).press('Enter')
     await expect(page).toHaveURL(/put\+x(=|%3D)71/)
-    await expect(requestLine(page)).toHaveText(/^Write a value, x=71: succeeded after/)
+    await expect(requestLine(page)).toHaveText(/^Write a value, x=71: acknowledged after/)
   })
 
   for (const [place, query, viewport] of [
@@ -210,7 +210,7 @@ test.describe('the request button', () => {
         await expect(writeButton(page)).toBeInViewport({ ratio: 1 })
         const box = await writeButton(page).boundingBox()
         await writeButton(page).tap()
-        await expect(requestLine(page)).toHaveText(/^Write a value, x=71: succeeded after/)
+        await expect(requestLine(page)).toHaveText(/^Write a value, x=71: acknowledged after/)
         await expect(requestLine(page)).toBeInViewport({ ratio: 1 })
         expect(await writeButton(page).boundingBox()).toEqual(box)
       })

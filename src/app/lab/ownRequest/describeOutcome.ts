@@ -6,6 +6,7 @@ import { describeRequest } from '../../../sim/interventions/wording/describeRequ
 import type { Wording } from '../../../sim/interventions/wording/wording.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import { resolveMentions } from '../../../text/mentions.ts'
+import { describeReason, describeRefusal } from './describeFailure.ts'
 import type { Ask, FollowedRequest } from './followRequest.ts'
 import { outcomeTexts } from './texts.ts'
 
@@ -47,7 +48,13 @@ export function describeOutcome(
   const us = completed.t - operation.invoked
   const when = us === 0 ? texts.immediately : texts.after(formatDuration(us)[lang])
   if (mark === 'unknown' && request.isEndedByTimer) return `${texts.timedOut} ${when}`
-  const result = mark === 'succeeded' ? pattern.describeResult?.({ ...operation, completed }, variant) : undefined
-  if (result === 'accepted') return `${texts.accepted} ${when}`
-  return `${texts[mark]} ${when}${result ? ` (${resolveMentions(result, wording)[lang]})` : ''}`
+  const phrase = (outcome: string, detail?: string) => `${outcome} ${when}${detail ? ` (${detail})` : ''}`
+  if (mark === 'failed')
+    return phrase(describeRefusal(request, pattern, wording) ?? texts.failed, describeReason(completed.value, lang))
+  if (mark !== 'succeeded') return phrase(texts[mark])
+  const ended = { ...operation, completed }
+  const result = pattern.describeResult?.(ended, variant)
+  if (result === 'accepted') return phrase(texts.accepted)
+  const outcome = pattern.acknowledgesWrite?.(ended) ? texts.acknowledged : texts.succeeded
+  return phrase(outcome, result && resolveMentions(result, wording)[lang])
 }

@@ -26,13 +26,15 @@ export interface FollowedRequest {
   readonly isEndedByTimer: boolean
   /** The departure of each of its messages, then any delay or loss, by message id. */
   readonly messages: ReadonlyMap<number, readonly TransitEvent[]>
+  /** The departures of the messages that have led to its response, latest first. */
+  readonly way: readonly TransitEvent[]
 }
 
 /** A message that follows from the request. */
 interface Hop {
   readonly id: number
   readonly previous: Hop | undefined
-  readonly transits: TransitEvent[]
+  readonly transits: [TransitEvent, ...TransitEvent[]]
   /** Whose response it has led to. */
   leadsTo?: 'own' | 'other'
 }
@@ -47,6 +49,7 @@ interface Search {
   operation: FollowedRequest['operation']
   isEndedByTimer: boolean
   readonly messages: Map<number, readonly TransitEvent[]>
+  readonly way: TransitEvent[]
   /** By event id: the request's start, and the deliveries and fired timers that follow from it. */
   readonly causes: Map<number, Source>
   /** By message id. */
@@ -65,7 +68,7 @@ const START: Source = { hop: undefined, isCertain: true }
 
 function startSearch(): Search {
   const maps = { messages: new Map(), causes: new Map(), flights: new Map(), timers: new Map() }
-  return { operation: undefined, isEndedByTimer: false, hopCount: 0, ...maps }
+  return { operation: undefined, isEndedByTimer: false, way: [], hopCount: 0, ...maps }
 }
 
 /** Returns a function that reads each event of a trace once, unless a fork replaces it. */
@@ -150,7 +153,7 @@ function recordSending(
   const source = cause ?? (isNamed && event.from === operation.client ? START : undefined)
   if (!source) return
   const isOver = event.t > (operation.completed?.t ?? event.t) || search.hopCount >= MAX_HOPS
-  const hop = isOver ? source.hop : { id: event.id, previous: source.hop, transits: [event] }
+  const hop: Hop | undefined = isOver ? source.hop : { id: event.id, previous: source.hop, transits: [event] }
   const isCertain = !isOver && (isNamed ?? source.isCertain)
   if (!isOver) search.hopCount += 1
   search.flights.set(event.id, { hop, isCertain })
@@ -191,10 +194,11 @@ function restartsItself(firedId: number, events: EventLookup): boolean {
   return false
 }
 
-function claim({ messages }: Search, source: Source): void {
+function claim({ messages, way }: Search, source: Source): void {
   for (let hop = source.hop; hop; hop = hop.previous) {
     hop.leadsTo = 'own'
     messages.set(hop.id, hop.transits)
+    way.push(hop.transits[0])
   }
 }
 
@@ -206,7 +210,7 @@ function disown({ messages }: Search, source: Source | undefined): void {
 }
 
 /** A request that has waited in a queue is answered because another has ended. This walks back along its response. */
-function claimResponse({ messages }: Search, deliveryId: number | undefined, events: EventLookup): void {
+function claimResponse({ messages, way }: Search, deliveryId: number | undefined, events: EventLookup): void {
   const last = eventAt(events, deliveryId)
   if (last?.type !== 'message.delivered') return
   let wanted = last
@@ -214,6 +218,7 @@ function claimResponse({ messages }: Search, deliveryId: number | undefined, eve
     const event = events.at(id) as TraceEvent
     if (!isSending(event) || event.id !== wanted.id) continue
     messages.set(event.id, [event])
+    way.push(event)
     const cause = eventAt(events, event.cause)
     const { call } = last.message
     if (cause?.type !== 'message.delivered' || call === undefined || cause.message.call !== call) return

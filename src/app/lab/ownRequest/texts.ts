@@ -1,4 +1,5 @@
 // The texts of the line about the user's request.
+import { withDe } from '../../../text/grammar.ts'
 
 const en = {
   title: 'Your request',
@@ -6,8 +7,22 @@ const en = {
   waiting: 'waiting',
   succeeded: 'succeeded',
   accepted: 'accepted',
+  acknowledged: 'acknowledged',
   partial: 'partial response',
   failed: 'failed',
+  rejectedBy: (node: string) => `rejected by ${node}`,
+  statusFrom: (status: number, node: string) => `${status} from ${node}`,
+  messageFrom: (label: string, node: string) => `${label} from ${node}`,
+  /** By the word with which a result gives its reason. */
+  reasons: {
+    timeout: 'timeout',
+    pool: 'thread pool full',
+    funds: 'insufficient funds',
+    locked: 'account locked',
+    conflict: 'conflict',
+    cancelled: 'cancelled',
+    compensated: 'compensated',
+  },
   timedOut: 'timed out',
   unknown: 'outcome unknown',
   refused: 'not sent',
@@ -21,8 +36,21 @@ const fr: typeof en = {
   waiting: 'en attente',
   succeeded: 'succès',
   accepted: 'requête acceptée',
+  acknowledged: 'écriture acquittée',
   partial: 'réponse partielle',
   failed: 'échec',
+  rejectedBy: (node) => `rejet par ${node}`,
+  statusFrom: (status, node) => `erreur ${status} ${withDe(node)}`,
+  messageFrom: (label, node) => `${label} ${withDe(node)}`,
+  reasons: {
+    timeout: 'timeout',
+    pool: 'pool de threads épuisé',
+    funds: 'solde insuffisant',
+    locked: 'compte verrouillé',
+    conflict: 'conflit',
+    cancelled: 'annulation',
+    compensated: 'saga compensée',
+  },
   timedOut: 'timeout',
   unknown: 'issue inconnue',
   refused: 'requête non envoyée',

@@ -11,3 +11,8 @@ export function describeResult({ completed: { value } }: EndedRequest<CapTrace>)
     ? nameResult('balance', 'solde', balance)
     : nameResult('declined, balance', 'retrait refusé, solde', balance)
 }
+
+/** A withdrawal that is declined writes nothing. */
+export function acknowledgesWrite({ operation, completed: { value } }: EndedRequest<CapTrace>): boolean {
+  return operation.type !== 'balance' && value?.done === true
+}

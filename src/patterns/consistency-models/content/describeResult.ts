@@ -10,3 +10,8 @@ export function describeResult({
   if (operation.type !== 'get' || typeof value !== 'object' || !value) return undefined
   return describeValue(value.reads[String(operation.key)]?.value ?? null)
 }
+
+/** A withdrawal that is declined writes nothing. */
+export function acknowledgesWrite({ completed: { value } }: EndedRequest<ConsistencyTrace>): boolean {
+  return typeof value === 'object' && Object.keys(value?.writes ?? {}).length > 0
+}
