@@ -171,7 +171,9 @@ test('the circuit breaker’s six variants give six different traces @exhaustive
   expect(hashes.size).toBe(6)
 })
 
-test('settings that cannot work are explained in a notice and beside the parameters @exhaustive', async ({ page }) => {
+test('settings that cannot work are explained in a notice, and once among the parameters @exhaustive', async ({
+  page,
+}) => {
   const lab = labOf(page)
   const notices = page.getByRole('region', { name: lab.labels.notices.settingsWarnings })
   await lab.open('#/partitioned-log?until=2s&heartbeatInterval=3000&sessionTimeout=2000')
@@ -185,7 +187,7 @@ test('settings that cannot work are explained in a notice and beside the paramet
   const captionBox = await caption.boundingBox()
   expect(captionBox?.y).toBeGreaterThanOrEqual(Number(noticeBox?.y) + Number(noticeBox?.height))
   await lab.showParameters()
-  await expect(lab.panel.getByText(/sessions expire/i)).toHaveCount(2)
+  await expect(lab.panel.getByText(/sessions expire/i)).toHaveCount(1)
 })
 
 for (const [pattern, language] of [

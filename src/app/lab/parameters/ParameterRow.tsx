@@ -70,13 +70,13 @@ export function ParameterRow(props: Props) {
       action={compare}
       isOpen={Boolean(answer)}
     >
-      {answer}
       {warnings.map((warning) => (
         <p key={warning.text.en} className={css.warning}>
           <Icon name="warning" size={16} />
           <span>{text(warning.text)}</span>
         </p>
       ))}
+      {answer}
     </Row>
   )
 }

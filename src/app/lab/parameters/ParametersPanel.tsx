@@ -1,7 +1,7 @@
 // All parameters: the variant, its safeguards and other settings, and the run's seed and length.
 
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import type { Parameter } from '../../../pattern-api/parameter.ts'
+import type { Parameter, SettingsWarning } from '../../../pattern-api/parameter.ts'
 import { resolveSettings } from '../../../pattern-api/settings.ts'
 import { flipParameter } from '../../../runs/comparison.ts'
 import { originalSettingsOf } from '../../../session/changes.ts'
@@ -81,6 +81,9 @@ export function ParameterRows({ parameters, pattern, run, isBrief }: ParameterRo
   const opened = useSession(({ origin, past }) => (origin?.isEdited === false ? run : openedRunOf(run, past)))
   const original = originalSettingsOf(opened, run, pattern)
   const defaults = resolveSettings(pattern, run.variant, {})
+  const rows = [latest?.parameter, ...adjustableParameters(pattern, run)].map((parameter) => parameter?.id)
+  /** A warning about several settings is shown once: under the one that was just changed, or else the first. */
+  const rowOf = (warning: SettingsWarning) => rows.find((id) => id && warning.parameters.includes(id))
   return parameters.map((parameter) => (
     <ParameterRow
       key={parameter.id}
@@ -88,7 +91,7 @@ export function ParameterRows({ parameters, pattern, run, isBrief }: ParameterRo
       value={settings[parameter.id] ?? parameter.default}
       defaultValue={defaults[parameter.id] ?? parameter.default}
       originalValue={original[parameter.id] ?? parameter.default}
-      warnings={warnings.filter((warning) => warning.parameters.includes(parameter.id))}
+      warnings={warnings.filter((warning) => rowOf(warning) === parameter.id)}
       answer={!isBrief && latest?.parameter.id === parameter.id && <SettingAnswer {...latest} />}
       onChange={(value) => reportProblems(setParameter(parameter.id, value))}
       onCompare={
