@@ -16,7 +16,11 @@ export interface Curve {
   readonly run: RunDescription
   /** The seeds go from 1 to this number. */
   readonly seeds: number
+  /** A point's link plays its run from this time. Default: it opens paused at the end, where the totals are complete. */
+  readonly playsFrom?: string
   readonly x: Axis & {
+    /** For an axis without a unit, a value with the noun that it counts. */
+    readonly count?: (value: number) => LocalizedText
     readonly parameter: string
     /** One for each point, in the axis's unit. */
     readonly values: readonly number[]

@@ -1,4 +1,5 @@
 // The lessons' curves, by the id that follows `curve:`. After a change to their runs, record them with `npm run curves`.
+import { pluralize } from '../../src/text/pluralize.ts'
 import type { Curve } from './curve.ts'
 
 const FAILED = { metric: 'failedPercent', unit: '%' } as const
@@ -106,6 +107,7 @@ export const curves: Readonly<Record<string, Curve>> = {
       until: '62s',
     },
     seeds: 5,
+    playsFrom: '55s',
     x: {
       parameter: 'timeout',
       title: { en: 'Timeout', fr: 'Timeout' },
@@ -130,6 +132,10 @@ export const curves: Readonly<Record<string, Curve>> = {
     x: {
       parameter: 'queue',
       title: { en: 'Slots in the queue', fr: 'Places dans la file' },
+      count: (n) => ({
+        en: `${n} ${pluralize('en', n, 'slot', 'slots')}`,
+        fr: `${n} ${pluralize('fr', n, 'place', 'places')}`,
+      }),
       values: [1, 2, 3, 4, 6, 8, 10, 12],
       ticks: [0, 2, 4, 6, 8, 10, 12],
       featured: 8,

@@ -111,19 +111,27 @@ function drawPoint({ curve, points, language, panels, toX, bottom }: Chart, poin
     element('circle', { cx: x, cy: toY(summarize(point, axis.metric).mean), r: 4 }),
     element('text', { ...label, y: top + HEIGHT.header - 12 }, describeValues(point, axis, language)),
   ])
-  const linkText = curveTexts[language].open(formatValue(point.x, curve.x, language))
+  const linkText = curveTexts[language].open(
+    curve.x.count?.(point.x)[language] ?? formatValue(point.x, curve.x, language),
+  )
   return wrap(
     'g',
     { class: point.x === curve.x.featured ? 'curve-point curve-featured' : 'curve-point', tabindex: -1 },
     [
       element('rect', { x: percent(left), width: percent(right - left), height: linkTop }),
       wrap('g', { 'aria-hidden': 'true' }, marks),
-      wrap('a', { href: point.link }, [
+      wrap('a', { href: linkTo(point, curve, language) }, [
         element('rect', { x: '-5%', width: '110%', y: linkTop, height: HEIGHT.link }),
         element('text', { ...label, y: linkTop + 26 }, linkText),
       ]),
     ],
   )
+}
+
+function linkTo({ link, x: value }: Point, { run, playsFrom, x }: Curve, language: Language): string {
+  const title = curveTexts[language].runTitle(x.title[language], formatValue(value, x, language))
+  const options = new URLSearchParams({ ...(playsFrom ? { from: playsFrom } : { at: String(run.until) }), title })
+  return link.replace(/&end$/, `&${options}&end`)
 }
 
 /** Keeps a label within the chart, even on a phone. */

@@ -5,6 +5,7 @@ const en = {
   range: (min: string, max: string) => `${min} to ${max}`,
   percent: (value: string) => `${value}%`,
   open: (x: string) => `Open the run at ${x}`,
+  runTitle: (axis: string, x: string) => `${axis}: ${x}`,
 }
 
 const fr: typeof en = {
@@ -15,6 +16,7 @@ const fr: typeof en = {
   range: (min, max) => `${min} à ${max}`,
   percent: (value) => `${value}\u202f%`,
   open: (x) => `Ouvrir l’exécution à ${x}`,
+  runTitle: (axis, x) => `${axis}\u202f: ${x}`,
 }
 
 export const curveTexts = { en, fr }

@@ -7,6 +7,7 @@ import { renderCurve } from '../../build/curves/renderCurve.ts'
 import { simulate } from '../../src/api/simulate.ts'
 import { resolveSettings } from '../../src/pattern-api/settings.ts'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
+import { readLink } from '../../src/runs/links/link.ts'
 import type { Language } from '../../src/text/localizedText.ts'
 import { sample } from '../tools/level.ts'
 import { readLessons } from './shape/lesson.ts'
@@ -106,6 +107,18 @@ describe.each(Object.entries(curves))('the curve %s', (id, curve) => {
     for (const [index, { x: value, metrics, seed }] of points.entries()) {
       const { report } = await simulate(links[index]?.replaceAll('&amp;', '&') ?? '')
       for (const { metric } of y) expect(readMetric(report, metric), `at ${value}`).toBe(metrics[metric]?.[seed - 1])
+    }
+  })
+
+  test.each(['en', 'fr'] as const)('names each point’s run, and opens it on its result, in %s', async (language) => {
+    const links = renderCurve(id, '', language).matchAll(/<a href="([^"]+)".*?([^>]+)<\/text>/g)
+    for (const [index, [, href = '', label]] of [...links].entries()) {
+      const link = await readLink(href.replaceAll('&amp;', '&'))
+      if (!link.ok) throw new Error(link.why.en)
+      expect(label).toMatch(/\d\s?[\p{L}%]+$/u)
+      expect(link.excerpt?.title).toContain(x.title[language])
+      expect(numbersIn(link.excerpt?.title ?? '', language)).toEqual([points[index]?.x])
+      expect(link.atUs ?? link.excerpt?.fromUs).toBe(id === 'heartbeat-timeout' ? 55_000_000 : link.run.until)
     }
   })
 

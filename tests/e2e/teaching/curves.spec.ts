@@ -1,6 +1,5 @@
 // A reader reads the points of a lesson's curve, and opens their runs.
 import type { Locator, Page } from '@playwright/test'
-import { readPoints } from '../../../build/curves/curve.ts'
 import { audit } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
@@ -34,7 +33,9 @@ test('a point gives its values to the mouse, the keyboard and a screen reader, a
   expect(await shownTexts(curve)).toEqual(['37% (32 to 40)', 'Open the run at 300 ms'])
   await page.keyboard.press('Enter')
   await labOf(page).waitForSimulation()
-  await expect(page).toHaveURL((url) => url.hash === readPoints('call-timeout')[1]?.link)
+  await expect(page).toHaveURL(/#\/timeout\?.*&callTimeout=300&/)
+  await expect(labOf(page).situationPicker).toContainText(/Timeout: 300\sms/)
+  await expect(labOf(page).playhead).toHaveValue('60000000')
   await page.goBack()
   await expect(curve).toBeInViewport()
 })

@@ -2,6 +2,8 @@
 // discards its edits, which a native select could not offer.
 import { type KeyboardEvent, useRef, useState } from 'react'
 import type { Pattern, Situation } from '../../../pattern-api/definePattern.ts'
+import { openExcerpt } from '../../../session/playback/presentation.ts'
+import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { groupSituations } from './groupSituations.ts'
@@ -19,6 +21,7 @@ interface Props {
 export function SituationPicker({ pattern, situation, isEdited }: Props) {
   const text = useText()
   const texts = useTexts(situationTexts)
+  const linkTitle = useSession((session) => openExcerpt(session)?.title)
   const [isOpen, setOpen] = useState(false)
   const toggle = useRef<HTMLButtonElement>(null)
   const hasVariants = new Set(pattern.situations.map(({ variant }) => variant)).size > 1
@@ -38,7 +41,7 @@ export function SituationPicker({ pattern, situation, isEdited }: Props) {
     <div className={css.picker} onKeyDown={closeOnEscape}>
       <button ref={toggle} type="button" className={css.toggle} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         <span className="visually-hidden">{texts.label}</span>
-        <b>{situation ? text(situation.title) : texts.custom}</b>{' '}
+        <b>{situation ? text(situation.title) : (linkTitle ?? texts.custom)}</b>{' '}
         {situation && isEdited && <span className={css.edited}>{texts.edited}</span>}
         <Icon name={isOpen ? 'chevronUp' : 'chevronDown'} size={14} />
       </button>
