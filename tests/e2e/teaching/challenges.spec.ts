@@ -81,6 +81,29 @@ test('a solved challenge leads first to the next, unless its link opened the pag
   await expect(actions).toHaveText([/^Copy solution/, /^Next challenge/])
 })
 
+for (const [language, tag] of [
+  ['fr', ''],
+  ['en', ' @exhaustive'],
+] as const)
+  test.describe(() => {
+    test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, locale: language })
+
+    test(`on a phone, no button of a verdict is cut, in ${language}${tag}`, async ({ page }) => {
+      const texts = challengeTexts[language]
+      const task = page.getByRole('region', { name: texts.challenge })
+      await page.goto('./#/leader-election')
+      await labOf(page, language).waitForSimulation()
+      for (const [hash, name] of [
+        ['leader-election?challenge=two-leaders&do=partition+n1,n2+|+n3,n4,n5+at+1s&at=4s', texts.next('')],
+        ['async-messaging?challenge=backlog&do=crash+db+at+12s&at=12s', texts.replayEarlier],
+      ]) {
+        await page.goto(`./#/${hash}`)
+        await expect(task.getByRole('button', { name })).toBeVisible()
+        for (const button of await task.getByRole('button').all()) await expect(button).toBeInViewport({ ratio: 1 })
+      }
+    })
+  })
+
 test('in a class, a solved challenge leads to the next part, and can still be left @exhaustive', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   const task = page.getByRole('region', { name: challengeTexts.en.challenge })

@@ -100,6 +100,7 @@ export function AttemptStatus({ challenge, pattern, run, offersUndo, isStrip, on
           <button
             type="button"
             className={review?.earlier ? controls.button : controls.primary}
+            data-overflows={Boolean(review?.earlier)}
             onClick={withFocus(adjust)}
           >
             {texts.adjust}
@@ -125,7 +126,12 @@ export function AttemptStatus({ challenge, pattern, run, offersUndo, isStrip, on
           <SolutionLink pattern={pattern} run={run} atUs={review.at} isPrimary={handsIn} />
         )}
         {(outcome === 'solved' || outcome === 'failed') && (
-          <button type="button" className={controls.link} onClick={withFocus(playToResult)}>
+          <button
+            type="button"
+            className={controls.link}
+            data-overflows={outcome === 'solved' || Boolean(review?.earlier)}
+            onClick={withFocus(playToResult)}
+          >
             {texts.replay}
           </button>
         )}
