@@ -124,6 +124,14 @@ for (const [slide, open] of [
     await expect(page.getByRole('contentinfo').locator('[data-track=working]')).toBeAttached()
   })
 
+test('the tools of a “what if?” leave the whole drawing in view', async ({ page }) => {
+  await startWhatIf(page, 'timeout?story=working-for-nobody&step=wasted-work')
+  const highestTool = page.getByRole('button', { name: 'Send a request' })
+  const { y: toolsTop = 0 } = (await highestTool.boundingBox()) ?? {}
+  const { y = Number.NaN, height = 0 } = (await labOf(page).pictureParts.boundingBox()) ?? {}
+  expect(y + height).toBeLessThanOrEqual(toolsTop)
+})
+
 test('a “what if?” names the story’s own violation, which its “Why?” is about', async ({ page }) => {
   await startWhatIf(page, 'circuit-breaker?story=ten-threads&step=slow-service')
   await page.keyboard.press('End')
