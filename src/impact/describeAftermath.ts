@@ -29,7 +29,7 @@ export function describeAftermath(
   const failsAnyway = countFailures(summarizeRequests(history.requests, 0, Math.min(...faultTimes) - 1).counts) > 0
   const recoveryUs = findRecovery(history, { fromUs: sinceUs, toUs })
   const clauses = [
-    failsAnyway ? undefined : describeRequests(summarizeRequests(history.requests, sinceUs, toUs)),
+    failsAnyway ? undefined : describeRequests(summarizeRequests(history.requests, fromUs, toUs)),
     recoveryUs === undefined ? undefined : describeRecovery(recoveryUs - sinceUs, laterTimes.length > 0),
   ].filter((clause) => clause !== undefined)
   if (clauses.length === 0) return undefined
