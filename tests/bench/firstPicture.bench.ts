@@ -6,6 +6,7 @@ import { median } from 'd3-array'
 import { serve } from '../../src/cli/staticServer.ts'
 import { chromiumArgs, findChromium } from '../tools/chromium.ts'
 import { startSlowLink } from './firstPicture/slowLink.ts'
+import { measureInTurn } from './inTurn.ts'
 import type { BenchResult, Options } from './run.ts'
 
 const CONNECTION = { bitsPerSecond: 1_600_000, latencyMs: 150 }
@@ -25,17 +26,16 @@ export async function measure({ against, pattern = ['consensus'] }: Options): Pr
   const browser = await chromium.launch({ args: chromiumArgs, ...(executablePath && { executablePath }) })
   const table: object[] = []
   for (const hash of ['#/', ...pattern.map((id) => `#/${id}`)]) {
-    const builds = servers.map(({ localUrl }, index) => ({ localUrl, root: roots[index], visits: [] as Visit[] }))
-    for (let round = 0; round < ROUNDS; round++)
-      for (const { localUrl, visits } of builds) visits.push(await visit(browser, localUrl, hash))
-    for (const { root, visits } of builds) {
+    const builds = await measureInTurn(servers, ROUNDS, ({ localUrl }) => visit(browser, localUrl, hash))
+    for (const [index, visits] of builds.entries()) {
+      const root = roots[index]
       const middle = (key: keyof Visit) => Math.round(median(visits, (times) => times[key]) ?? Number.NaN)
       table.push({ hash, root, 'shows (ms)': middle('shows'), 'moves (ms)': middle('moves'), kB: middle('kB') })
     }
   }
   await browser.close()
   for (const server of servers) server.close()
-  return { name: `The first picture at 1.6 Mb/s with 150 ms of latency, median of ${ROUNDS} visits`, table }
+  return { name: 'The first picture at 1.6 Mb/s with 150 ms of latency, in the median visit', table }
 }
 
 async function visit(browser: Browser, site: string, hash: string): Promise<Visit> {

@@ -7,6 +7,7 @@ import { preview } from 'vite'
 import { registry } from '../../src/patterns/registry.ts'
 import { chromiumArgs, findChromium } from '../tools/chromium.ts'
 import { measureFrameTimes, round, SAMPLE_MS } from './frames/frameTimes.ts'
+import { measureInTurn } from './inTurn.ts'
 import type { BenchResult, Options } from './run.ts'
 
 const SLOWDOWN = 4
@@ -19,14 +20,14 @@ interface Sample {
 export async function measure({ against, pattern }: Options): Promise<BenchResult> {
   const roots = [join(import.meta.dirname, '../..'), ...(against ? [against] : [])]
   const servers = await Promise.all(roots.map((root) => preview({ root, configFile: false, preview: { port: 0 } })))
-  const [ownSite, otherSite] = servers.map(({ resolvedUrls }) => resolvedUrls?.local[0])
+  const sites = servers.map(({ resolvedUrls }) => resolvedUrls?.local[0])
   const executablePath = await findChromium()
   const args = [...chromiumArgs, '--disable-gpu']
   const browser = await chromium.launch({ args, ...(executablePath && { executablePath }) })
   const table: object[] = []
   for (const id of pattern ?? registry.map((entry) => entry.id)) {
-    const own = await playOpening(browser, `${ownSite}#/${id}`)
-    const other = otherSite && (await playOpening(browser, `${otherSite}#/${id}`))
+    const frameTimes = await measureInTurn(sites, 1, (site) => playOpening(browser, `${site}#/${id}`))
+    const [own, other] = frameTimes.map(summarize) as [Sample, Sample?]
     const comparison = other && { 'other ms': other.ms, 'other fps': other.fps, ratio: (own.ms / other.ms).toFixed(2) }
     table.push({ id, ...own, ...comparison })
   }
@@ -35,7 +36,7 @@ export async function measure({ against, pattern }: Options): Promise<BenchResul
   return { name: `Mean main-thread time per frame, throttled ${SLOWDOWN} times`, table }
 }
 
-async function playOpening(browser: Browser, url: string): Promise<Sample> {
+async function playOpening(browser: Browser, url: string): Promise<readonly number[]> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' })
   await page.goto(url)
   await page.locator('[data-stage] svg[data-eases]').first().waitFor()
@@ -43,5 +44,11 @@ async function playOpening(browser: Browser, url: string): Promise<Sample> {
   await devTools.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN })
   const frameTimes = await measureFrameTimes(browser, page)
   await page.close()
-  return { ms: round(mean(frameTimes) ?? Number.NaN), fps: Math.round((frameTimes.length * 1000) / SAMPLE_MS) }
+  return frameTimes
+}
+
+function summarize(rounds: readonly (readonly number[])[]): Sample {
+  const frameTimes = rounds.flat()
+  const fps = Math.round((frameTimes.length * 1000) / (rounds.length * SAMPLE_MS))
+  return { ms: round(mean(frameTimes) ?? Number.NaN), fps }
 }

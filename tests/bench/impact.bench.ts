@@ -10,6 +10,7 @@ import { loadPattern } from '../../src/patterns/loadPattern.ts'
 import { registry } from '../../src/patterns/registry.ts'
 import { chromiumArgs, findChromium } from '../tools/chromium.ts'
 import { measureFrameTimes, round } from './frames/frameTimes.ts'
+import { measureInTurn } from './inTurn.ts'
 import type { BenchResult, Options } from './run.ts'
 
 const LONG_RUN_S = 60 * Number(process.env.BENCH_MINUTES ?? 60)
@@ -33,10 +34,13 @@ export async function measure({ against, pattern }: Options): Promise<BenchResul
   const executablePath = await findChromium()
   const browser = await chromium.launch({ args: chromiumArgs, ...(executablePath && { executablePath }) })
   async function compare(link: string): Promise<Sample[]> {
-    const samples: Sample[] = []
-    for (const { resolvedUrls } of servers)
-      samples.push(await crashAndPlay(browser, `${resolvedUrls?.local[0]}#/${link}`))
-    return samples
+    const sides = await measureInTurn(servers, 1, ({ resolvedUrls }) =>
+      crashAndPlay(browser, `${resolvedUrls?.local[0]}#/${link}`),
+    )
+    return sides.map((samples) => ({
+      answer: Math.round(mean(samples, ({ answer }) => answer) ?? Number.NaN),
+      frame: round(mean(samples, ({ frame }) => frame) ?? Number.NaN),
+    }))
   }
   const labs = new Map<string, Sample[]>()
   for (const id of pattern ?? registry.map((entry) => entry.id)) labs.set(id, await compare(await yourTurnLinkOf(id)))
@@ -75,7 +79,7 @@ async function crashAndPlay(browser: Browser, url: string): Promise<Sample> {
   // Both start at the crash, so that two versions are measured over the same frames, however soon they answer.
   const [frameTimes, answer] = await Promise.all([measureFrameTimes(browser, page), page.evaluate(timeAnswer)])
   await page.close()
-  return { answer: Math.round(answer), frame: round(mean(frameTimes) ?? Number.NaN) }
+  return { answer, frame: mean(frameTimes) ?? Number.NaN }
 }
 
 /** The network has the same nodes in every lab. The picture is what a user then watches. */

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Settings } from '../../src/sim/run.ts'
 import { importBuilt } from '../tools/importBuilt.ts'
+import { inTurn } from './inTurn.ts'
 import type { BenchResult, Options } from './run.ts'
 
 type Contenders = typeof import('./simulate/publicPaths.ts')
@@ -26,13 +27,16 @@ export async function measure({ pattern: only, against }: Options): Promise<Benc
   const samples = ids.map((id) => ({ id, current: [] as number[], other: [] as number[] }))
   const raftSamples: number[] = []
   // The contenders take turns, so that a slow minute on a shared machine affects all of them alike.
-  for (let round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
+  // With another checkout, one more round lets each go first equally often.
+  for (let round = -WARM_UP_ROUNDS; round < ROUNDS + (other ? 1 : 0); round++) {
     for (const sample of samples) {
       const raftUs = await usPerEvent(() => current.simulateMinimalRaft(RAFT_UNTIL_US, RAFT_REQUEST_RATE))
       if (round >= 0) raftSamples.push(raftUs)
-      sample.current.push(await usPerEvent(() => simulateRound(current, sample.id)))
-      if (other?.patterns.some(({ id }) => id === sample.id))
-        sample.other.push(await usPerEvent(() => simulateRound(other, sample.id)))
+      for (const side of inTurn(['current', 'other'] as const, round)) {
+        const library = { current, other }[side]
+        if (library?.patterns.some(({ id }) => id === sample.id))
+          sample[side].push(await usPerEvent(() => simulateRound(library, sample.id)))
+      }
     }
   }
   const raftUs = median(raftSamples)
