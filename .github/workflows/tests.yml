@@ -15,7 +15,7 @@ jobs:
     name: ${{ matrix.stages }} stages, Node ${{ matrix.node }}
     # Not `ubuntu-latest`, because the names of the WebKit packages depend on the release.
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
