@@ -196,7 +196,7 @@ export interface Pattern extends Model {
   readonly walkthroughs?: readonly Walkthrough[]
   /** The stories that lead into its challenges and tasks. `definePattern` builds them from each `prediction`. */
   readonly predictions?: readonly Walkthrough[]
-  /** The default length of a run. It is at least 10 s, so that the fault editor's examples fit. */
+  /** The default length of a run. It is at least 10 s, so that the examples in the list of faults fit. */
   readonly untilMs: number
   /** The playback speed between captions. */
   readonly speed: number
