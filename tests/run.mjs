@@ -90,16 +90,15 @@ const patternStages = (id) => ({
   lint: { ...allStages.lint, command: `biome check --error-on-warnings src/patterns/${id}` },
 })
 
+const DRAFT_HELP = ' Fix the protocol, or narrow the claim’s `tolerates` to the faults that it should survive.'
+
 /** A draft has no tests of its own, so its claim gets more random runs, whose result its author wants to read. */
 const draftStages = (id) => ({
   types: allStages.types,
   situation: { command: `node --import tsx tests/patterns/checkDraft.ts ${id}`, showsOutput: true },
-  claims: {
-    command: `npm run -s sim -- check ${id} --runs 200`,
-    showsOutput: true,
-    help: ' Fix the protocol, or narrow the claim’s `tolerates` to the faults that it should survive.',
-  },
+  claims: { command: `npm run -s sim -- check ${id} --runs 200`, showsOutput: true, help: DRAFT_HELP },
   lint: { ...allStages.lint, command: `biome check --error-on-warnings src/drafts/${id}` },
+  search: { command: `node --import tsx tests/patterns/searchDraft.ts ${id}`, showsOutput: true, help: DRAFT_HELP },
 })
 
 /** The stages for the tests of one subject. A runner that is given no file would run them all, so it is left out. */

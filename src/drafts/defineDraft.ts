@@ -13,6 +13,7 @@ import { commonParameters, jitter, latency } from '../pattern-parts/parameters.t
 import { ALL_BUT_DISK_LOSS, type Claim } from '../sim/claim.ts'
 import type { InterventionKind } from '../sim/intervention.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
+import { logError } from './logError.ts'
 
 interface Draft<List extends readonly Parameter[]>
   extends Pick<PatternDefinition<List>, 'parameters' | 'roles' | 'topology' | 'operations' | 'workload'> {
@@ -21,8 +22,10 @@ interface Draft<List extends readonly Parameter[]>
   readonly title: LocalizedText
   readonly claim: NoInfer<Omit<Claim<SettingsOf<List>>, 'counterexample'>>
   /** The run on which the draft opens. It must violate the claim, which shows that the monitor works. */
-  readonly situation: NoInfer<SituationSpec<SettingsOf<List>>>
+  readonly situation: NoInfer<SituationSpec<SettingsOf<readonly (List[number] | CommonParameter)[]>>>
 }
+
+type CommonParameter = ReturnType<typeof commonParameters>[number]
 
 const NETWORK = { latency: 100, jitter: 0 }
 const UNTIL_MS_MIN = 10_000
@@ -55,7 +58,7 @@ export function defineDraft<List extends readonly Parameter[]>(draft: Draft<List
     card: { id, family: 'coordination', title, summary: claim.sentence, synonyms: [], symptoms: [] },
     variants: [{ id: 'draft', title: { en: 'Draft', fr: 'Brouillon' }, summary: claim.sentence }],
     parameters: [...parameters, ...common],
-    roles: Object.fromEntries(Object.entries(roles).map(([name, role]) => [name, withEveryFault(role)])),
+    roles: Object.fromEntries(Object.entries(roles).map(([name, role]) => [name, asDraftRole(role)])),
     claims: [{ ...claim, counterexample: situation.id }],
     situations: [situation],
     untilMs: Math.max(UNTIL_MS_MIN, situation.untilMs),
@@ -74,6 +77,6 @@ function checkTolerates(tolerates: readonly InterventionKind[]): void {
 }
 
 /** As with a learner's program, the tools offer the faults of the disk and of the clock, since any handler may use them. */
-function withEveryFault(role: Role): Role {
-  return { usesDisk: true, losesDisk: true, clock: 'timeOfDay', ...role }
+function asDraftRole(role: Role): Role {
+  return { usesDisk: true, losesDisk: true, clock: 'timeOfDay', onError: logError, ...role }
 }

@@ -147,6 +147,8 @@ export interface Role {
     refuse(message: Message, id: number, node: string): Message | null
   }
   show(context: unknown): Readonly<Record<string, Json>>
+  /** Receives what the machine throws, of which the trace keeps only the message. A starting node has no `event`. */
+  onError?(error: unknown, node: string, event?: MachineEvent): void
 }
 
 /**
@@ -184,7 +186,7 @@ export interface OperationForm {
   readonly reservedKeys?: readonly string[]
   /**
    * The arguments of a typical request. The request dialog has a field for each, with this as its initial value, and
-   * the fault editor lists the request among its examples. Where the value is a node, the dialog offers the nodes of
+   * the list of faults has the request among its examples. Where the value is a node, the dialog offers the nodes of
    * the same role.
    */
   readonly example?: Readonly<Record<string, AskArgument[1]>>

@@ -88,21 +88,35 @@ test('the same id is refused the second time', () => {
 describe('the new draft', () => {
   const protocol = `src/drafts/${DRAFT}/protocol.ts`
   const checkDraft = `node --import tsx tests/patterns/checkDraft.ts ${DRAFT}`
+  const searchDraft = `node --import tsx tests/patterns/searchDraft.ts ${DRAFT}`
   const sweep = `npm run -s sim -- check ${DRAFT} --runs 50`
 
   test('violates its claim in its situation, and in no random run', () => {
     const [situation = ''] = /npm run -s sim -- run .*/.exec(expectSuccess(checkDraft)) ?? []
     expect(run(situation).output).toMatch(/✗ +increasing-tickets/)
     expect(expectSuccess(sweep)).toContain('no violation in 50 runs')
+    expect(expectSuccess(searchDraft)).toContain('No violation found in 1,000 runs.')
   })
 
-  test('with a bug, fails in a random run that its author can replay', () => {
+  test.each([sweep, searchDraft])('with a bug, fails `%s` in a run that its author can replay', (command) => {
     edit(protocol, '[save, SYNC, reply]', '[save, reply]')
-    const { status, output } = run(sweep)
+    const { status, output } = run(command)
     const [replay = ''] = /npm run -s sim -- run .*/.exec(output) ?? []
     expect(status).toBe(1)
     expect(run(replay).output).toMatch(/✗ +increasing-tickets/)
   })
+
+  test.each([checkDraft, searchDraft, `npm run -s sim -- run ${DRAFT}`])(
+    'is told by `%s` where it threw',
+    (command) => {
+      edit(protocol, 'const number = last + 1', "const number = JSON.parse('oops')")
+      const line = readFileSync(join(copy, protocol), 'utf8').split('oops')[0]?.split('\n').length
+      const { status, output } = run(command)
+      expect(status).toBe(1)
+      expect(output).toContain('The node “sequencer” threw an exception while handling {"type":"request"')
+      expect(output).toContain(`protocol.ts:${line}:`)
+    },
+  )
 
   test('is told of a message to a node that does not exist', () => {
     edit(protocol, "send('sequencer'", "send('server'")

@@ -1,6 +1,7 @@
 // The state and operations that all parts of the kernel share: looking up nodes and scheduling events.
 import type { Claim, Monitor } from '../claim.ts'
 import type { Faults } from '../interventions/activeFaults.ts'
+import type { MachineEvent } from '../machine/step.ts'
 import type { Model, RequestStream, Topology } from '../model.ts'
 import { ProgramError, type ProgramProblem } from '../programError.ts'
 import type { Run, Settings } from '../run.ts'
@@ -72,10 +73,11 @@ export function haltForRole({ run }: Kernel, { id, role }: NodeRuntime, mistake:
 }
 
 /** Runs a pattern's code. If it throws, the run stops and reports the node and the error. */
-export function runPatternCode<T>(node: NodeRuntime, step: () => T): T {
+export function runPatternCode<T>(node: NodeRuntime, step: () => T, event?: MachineEvent): T {
   try {
     return step()
   } catch (error) {
+    node.roleDefinition.onError?.(error, node.id, event)
     const problem = error instanceof ProgramError ? error.problem : undefined
     throw new Halt('machine', node.id, error instanceof Error ? error.message : String(error), problem)
   }

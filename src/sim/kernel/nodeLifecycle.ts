@@ -143,7 +143,7 @@ function stepNode(kernel: Kernel, node: NodeRuntime, item: ReadyItem): void {
     snapshot,
     actions: machineActions,
     transitions,
-  } = runPatternCode(node, () => stepMachine(machine, previous, event))
+  } = runPatternCode(node, () => stepMachine(machine, previous, event), event)
   if (node.slowCallDelaysUs.length > 0 && deferSlowCall(kernel, node, event, machineActions)) return
   const actions: readonly PendingEffect[] = leavesAfterStep(machine, event, snapshot)
     ? [...machineActions, ...LEAVE_ACTIONS]
