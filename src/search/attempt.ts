@@ -4,6 +4,7 @@ import type { Pattern } from '../pattern-api/definePattern.ts'
 import { describeStop } from '../runs/grading/describeStop.ts'
 import { loadRunnablePattern } from '../runs/runnablePattern.ts'
 import { accountIn } from '../runs/why/account.ts'
+import type { Span } from '../sim/check/randomInterventions.ts'
 import type { Coverage } from '../sim/coverage.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import { isFault } from '../sim/interventionCategory.ts'
@@ -14,6 +15,7 @@ import { createSimulation, type Simulation } from '../sim/simulation.ts'
 import { US_PER_MS } from '../sim/time.ts'
 import type { ClaimViolated, TraceEvent } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
+import { holdBack, isClientLink, type Opening, openLink } from './lateMessage.ts'
 import { spareClientLinks } from './spareClientLinks.ts'
 import type { Rule } from './tactic.ts'
 import { type LoadedTarget, loadTarget, type SearchTarget } from './target.ts'
@@ -42,6 +44,8 @@ export interface AttemptResult {
   readonly cutShort: boolean
   /** False if the run ended with the claim not tested. */
   readonly isTested: boolean
+  /** True if a `delay message` held back a message to or from an attached client. */
+  readonly delaysClient: boolean
   /** How many times each trigger occurred. */
   readonly triggers: ReadonlyMap<string, number>
   /**
@@ -94,6 +98,7 @@ export async function runAttempt({ rules, ...target }: Attempt): Promise<Attempt
     for (; readCount < trace.length; readCount++) {
       const event = trace[readCount] as TraceEvent
       if (event.type === 'claim.violated') violation = event
+      adversary.onEvent(event)
       triggersOf(event, readCount).forEach(onTrigger)
     }
   }
@@ -107,6 +112,9 @@ export async function runAttempt({ rules, ...target }: Attempt): Promise<Attempt
     violation: failure,
     cutShort: !failure && simulation.now < run.until,
     isTested: simulation.verdicts().every(({ untested }) => !untested),
+    delaysClient: trace.some(
+      (event) => event.type === 'message.delayed' && isClientLink(simulation.topology, event.from, event.to),
+    ),
     triggers,
     nearMissActors,
     coverage: simulation.coverage(),
@@ -122,6 +130,7 @@ function findProgramFailure(run: Run, pattern: Pattern, { trace, topology }: Sim
 }
 
 interface Adversary {
+  onEvent(event: TraceEvent): void
   onTrigger(trigger: Trigger): void
   schedule(): readonly Intervention[]
 }
@@ -132,11 +141,13 @@ function createAdversary(
   simulation: Simulation,
   widenFault?: typeof import('./widenFault.ts').widenFault,
 ): Adversary {
-  const { run, pattern, allows } = target
+  const { run, pattern, kinds, allows } = target
   const { topology } = simulation
   const random = randomStream(run.seed, 'adversary')
   const ruleStates = rules.map((rule) => ({ rule, remaining: rule.times, readyAt: rule.fromMs * US_PER_MS }))
   let schedule = run.interventions
+  /** The openings under which no message has been held back yet. */
+  const openings = new Set<Opening>()
 
   /** Sometimes extends a fault on a design's replica, if the search may try that. */
   function widen(faults: readonly Intervention[]): readonly Intervention[] {
@@ -158,8 +169,27 @@ function createAdversary(
     simulation.edit(schedule, run.until)
   }
 
+  function inject({ kind }: Rule, trigger: Trigger, span: Span): void {
+    if (kind === 'delayMessage') {
+      const faults = openLink(random, kinds, trigger, span, topology)
+      addFaults(faults, span.from)
+      if (faults[0] && schedule.includes(faults[0])) openings.add(faults[0])
+    } else {
+      const faults = widen(targetedFault(random, kind, trigger, span, topology, pattern))
+      addFaults(spareClientLinks(random, faults, topology), span.from)
+    }
+  }
+
   return {
     schedule: () => schedule,
+    onEvent(event) {
+      for (const opening of openings) {
+        const delay = holdBack(opening, event)
+        // After the last instant, the simulation is already at its end.
+        if (delay && simulation.now < run.until) addFaults([delay], event.t)
+        if (delay || event.t >= opening.to) openings.delete(opening)
+      }
+    },
     onTrigger(trigger) {
       for (const ruleState of ruleStates) {
         const { rule } = ruleState
@@ -175,11 +205,7 @@ function createAdversary(
         // A repeating rule sometimes skips an injection, because the damage from earlier faults often shows only if the
         // node is left running.
         const isSkipped = rule.times > 1 && random.chance(25)
-        const span = { from, to: from + durationUs }
-        if (!isSkipped) {
-          const faults = widen(targetedFault(random, rule.kind, trigger, span, topology, pattern))
-          addFaults(spareClientLinks(random, faults, topology), from)
-        }
+        if (!isSkipped) inject(rule, trigger, { from, to: from + durationUs })
         // Most faults are outside a design's assumptions, and its runs are slow, so a rule tries until one is added.
         if (!run.design || schedule.some(isFault)) ruleState.remaining -= 1
         // Wait a random cooldown before the rule can fire again, or a frequent trigger would use up all its injections

@@ -12,6 +12,7 @@ import { US_PER_MS } from '../sim/time.ts'
 import type { Attempt, AttemptResult, Violation } from './attempt.ts'
 import { type Corpus, createCorpus } from './corpus.ts'
 import {
+  lateMessageTactic,
   mutateTactic,
   type RuleChoices,
   randomTactic,
@@ -61,6 +62,8 @@ export const INITIAL_PROGRESS: SearchProgress = {
  * however many workers there are.
  */
 export const CONCURRENT_ATTEMPTS = 8
+/** Late messages wait for this many runs, because a counterexample with other faults is easier to understand and edit. */
+const LATE_MESSAGES_AFTER = 100
 /** The most runs that shrinking a counterexample may simulate. */
 const REPLAYS_MAX = 400
 /**
@@ -86,11 +89,14 @@ export async function search(target: SearchTarget, options: SearchOptions): Prom
   const loaded = await loadTarget(target)
   const { pattern, claim, settings, kinds } = loaded
   const corpus = createCorpus()
+  let progress = INITIAL_PROGRESS
   const context: SearchContext = {
     random: randomStream(target.run.seed, `search ${shard}`),
     corpus,
     choices: {
-      kinds,
+      get kinds() {
+        return progress.tried < LATE_MESSAGES_AFTER ? kinds.filter((kind) => kind !== 'delayMessage') : kinds
+      },
       untilMs: target.run.until / US_PER_MS,
       latencyMs: Number(settings.latency ?? 0),
       pickTrigger: corpus.pickTrigger,
@@ -104,13 +110,13 @@ export async function search(target: SearchTarget, options: SearchOptions): Prom
       return { ...result, run: { ...result.run, until: target.run.until } }
     },
   }
-  let progress = INITIAL_PROGRESS
   const report = (changes: Partial<SearchProgress>) => {
     progress = { ...progress, ...changes }
     onProgress?.(progress)
   }
 
-  for await (const [tactic, { run, violation, cutShort, isTested, coverage }] of explore(context, loaded, budget)) {
+  for await (const [tactic, result] of explore(context, loaded, budget)) {
+    const { run, violation, cutShort, isTested, coverage } = result
     report({
       tried: progress.tried + 1,
       withinAssumptions: progress.withinAssumptions + Number(assumptionsHold(run, claim, settings)),
@@ -121,7 +127,11 @@ export async function search(target: SearchTarget, options: SearchOptions): Prom
     if (!violation) continue
     const reportCounterexample = (smallest: Violation) =>
       report({ counterexample: { ...smallest, shrunkFrom: run.interventions.length } })
-    const replay = async (smaller: Run) => (await simulate({ ...target, run: smaller, rules: [] })).violation
+    const replay = async (smaller: Run) => {
+      const replayed = await simulate({ ...target, run: smaller, rules: [] })
+      // Shrinking shifts the messages' ids, so a `delay message` can land on a link that the search must spare.
+      return replayed.delaysClient && !result.delaysClient ? null : replayed.violation
+    }
     reportCounterexample({ run, ...violation })
     if (options.skipsShrinking) break
     // If the violation occurred within the claim's assumptions, it is a bug in the pattern, so shrinking must stay
@@ -142,6 +152,7 @@ export async function search(target: SearchTarget, options: SearchOptions): Prom
 function nextTactic({ random, corpus, choices }: SearchContext): Tactic {
   const nearMiss = random.chance(50) ? corpus.pickNearMiss(random) : null
   if (nearMiss) return targetNearMisses(random, nearMiss, choices)
+  if (choices.kinds.includes('delayMessage') && random.chance(10)) return lateMessageTactic(random, choices)
   const parent = random.chance(50) ? corpus.pickPromising(random) : null
   return parent ? mutateTactic(random, parent, choices) : randomTactic(random, choices)
 }
@@ -155,9 +166,10 @@ async function* explore(context: SearchContext, { run, claim }: LoadedTarget, bu
   const baseline = (index: number) => (index === 0 ? { seed: run.seed, rules: [] } : null)
   const next = (index: number) => (index < budget - 1 ? nextTactic(context) : null)
   // Returns how long to simulate a tactic (µs). A safety claim is usually violated soon after the faults or not at all,
-  // so three runs in four end early. A liveness claim needs the full length.
+  // so three runs in four end early. A liveness claim needs the full length, and so does a late message.
   const lengthFor = ({ rules }: Tactic) => {
-    if (claim.kind === 'liveness' || rules.length === 0 || random.chance(25)) return run.until
+    const isLong = claim.kind === 'liveness' || rules.some(({ kind }) => kind === 'delayMessage')
+    if (isLong || rules.length === 0 || random.chance(25)) return run.until
     const starts = [...rules.map(({ fromMs }) => fromMs * US_PER_MS), ...run.interventions.map(startTime)]
     return Math.min(run.until, Math.max(...starts) + Math.ceil(run.until / 3))
   }

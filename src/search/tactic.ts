@@ -46,6 +46,12 @@ export function randomTactic(random: Random, choices: RuleChoices): Tactic {
   return { seed: randomSeed(random), rules: rules.map((rule) => ({ ...rule, ...sharedTiming })) }
 }
 
+/** Returns a tactic that only holds back messages (see lateMessage.ts), since other faults tend to hide their effect. */
+export function lateMessageTactic(random: Random, choices: RuleChoices): Tactic {
+  const durationMs = Math.ceil(choices.untilMs / pick(random, [3, 3, 6, 25]))
+  return { seed: randomSeed(random), rules: [{ ...randomRule(random, choices), kind: 'delayMessage', durationMs }] }
+}
+
 /** Returns the tactic with a new seed and one rule added, replaced, or changed in one field. */
 export function mutateTactic(random: Random, { rules }: Tactic, choices: RuleChoices): Tactic {
   const seed = randomSeed(random)

@@ -12,6 +12,7 @@ import type { Claim } from '../sim/claim.ts'
 import type { Intervention, InterventionKind } from '../sim/intervention.ts'
 import { ENGINE, type Run, type Settings } from '../sim/run.ts'
 import { US_PER_MS } from '../sim/time.ts'
+import { listOpeningKinds } from './lateMessage.ts'
 
 /**
  * The run to start from, and the id of the claim that the search tries to violate. It is plain data, so that it can be
@@ -31,7 +32,7 @@ export interface LoadedTarget {
   readonly pattern: Pattern
   readonly claim: Claim
   readonly settings: Settings
-  /** The kinds of intervention that the search may inject. */
+  /** The kinds of intervention that the search may inject. `delayMessage` stands for the rule of lateMessage.ts. */
   readonly kinds: readonly InterventionKind[]
   /** True if the search may try this schedule. */
   allows(interventions: readonly Intervention[]): boolean
@@ -59,12 +60,15 @@ export async function loadTarget(
   const safeSettings = [settings, resolveSettings(pattern, run.variant, {})].find((candidate) =>
     assumptionsHold({ ...run, interventions: withoutExtraKinds(run.interventions) }, claim, candidate),
   )
+  const mayTry = (kind: InterventionKind) => allFaults || tolerated.includes(kind)
+  const kinds = (run.design ? RANDOM_DESIGN_KINDS : RANDOM_KINDS).filter(mayTry)
+  const triesLateMessages = !run.design && mayTry('delayMessage') && listOpeningKinds(kinds).length > 0
   return {
     run,
     pattern,
     claim,
     settings,
-    kinds: (run.design ? RANDOM_DESIGN_KINDS : RANDOM_KINDS).filter((kind) => allFaults || tolerated.includes(kind)),
+    kinds: triesLateMessages ? [...kinds, 'delayMessage'] : kinds,
     allows: (interventions) =>
       allFaults ||
       !safeSettings ||

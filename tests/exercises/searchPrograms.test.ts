@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { sparesClients } from '../../src/patterns/blank-page/claims/sparesClients.ts'
 import { runAttempt } from '../../src/search/attempt.ts'
 import { search } from '../../src/search/search.ts'
+import type { Rule } from '../../src/search/tactic.ts'
 import { ENGINE, type Run } from '../../src/sim/run.ts'
 
 const BROADCAST_WITHOUT_RETRY = `
@@ -46,4 +47,26 @@ test.each([1, 3])('with %d nodes, no network fault comes between a client and it
   const { run } = await runAttempt({ run: base, claim: 'broadcast-valid', allFaults: true, rules })
   expect(run.interventions.filter((fault) => !sparesClients([fault]))).toEqual([])
   expect(new Set(run.interventions.map(({ kind }) => kind))).toEqual(new Set(nodes > 1 ? [...kinds, 'heal'] : []))
+})
+
+test.each([1, 3])('with %d nodes, no message to or from a client is held back', async (nodes) => {
+  const setup = { pattern: 'blank-page', exercise: 'blank-page', variant: 'broadcast', parameters: { nodes } }
+  const base = {
+    ...setup,
+    program: BROADCAST_WITHOUT_RETRY,
+    engine: ENGINE,
+    seed: 1,
+    until: 6_000_000,
+    interventions: [],
+  }
+  const rule: Rule = { kind: 'delayMessage', trigger: null, fromMs: 0, times: 30, withinMs: 0, durationMs: 1000 }
+  const { run, delaysClient } = await runAttempt({
+    run: base,
+    claim: 'broadcast-valid',
+    allFaults: true,
+    rules: [rule],
+  })
+  expect(delaysClient).toBe(false)
+  expect(run.interventions.some(({ kind }) => kind === 'delayMessage')).toBe(nodes > 1)
+  expect(sparesClients(run.interventions.filter(({ kind }) => kind !== 'delayMessage'))).toBe(true)
 })

@@ -5,6 +5,8 @@ import { US_PER_MS } from '../../sim/time.ts'
 /** Returns faults that have a similar effect but are easier to explain. */
 export function simplerAlternatives(intervention: Intervention): Intervention[] {
   if ('percent' in intervention && intervention.percent < 100) return [{ ...intervention, percent: 100 }]
+  // A copy's id follows that of its original. If delaying the original is enough, the `duplicate` can be removed.
+  if (intervention.kind === 'delayMessage') return [{ ...intervention, message: intervention.message - 1 }]
   if (intervention.kind !== 'partition') return []
   const allNodes = intervention.groups.flat()
   const smallest = intervention.groups.reduce((best, group) => (group.length < best.length ? group : best))
