@@ -69,9 +69,20 @@ export interface Simulation {
   coverage(): Coverage
 }
 
+interface SimulationOptions {
+  readonly observer?: KernelObserver
+  /** Saves time in a run that only advances. An edit or a rewind would then have to resume from the start. */
+  readonly skipsCheckpoints?: boolean
+}
+
 /** Starts a simulation of `run`. `settings` are its parameters with all defaults filled in. */
-export function createSimulation(run: Run, model: Model, settings: Settings, observer?: KernelObserver): Simulation {
-  const loop = startEventLoop(createKernel(run, model, settings, observer))
+export function createSimulation(
+  run: Run,
+  model: Model,
+  settings: Settings,
+  { observer, skipsCheckpoints = false }: SimulationOptions = {},
+): Simulation {
+  const loop = startEventLoop(createKernel(run, model, settings, observer), skipsCheckpoints)
   const { kernel, checkpoints, furthest } = loop
 
   function advance(until: number, maxEvents = Number.POSITIVE_INFINITY): { done: boolean } {

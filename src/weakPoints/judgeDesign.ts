@@ -1,5 +1,7 @@
 // Simulates one run of a design until its objectives are decided, and then until its damage is known. The job takes and
 // returns plain data, so any worker can run it.
+
+import { compileDesign } from '../designer/compileDesign.ts'
 import { reactionUs } from '../designer/control/reactionTime.ts'
 import type { Design, Objective } from '../designer/design.ts'
 import { requireDesign } from '../designer/document/readDesign.ts'
@@ -15,7 +17,6 @@ import type { Pattern } from '../pattern-api/definePattern.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
 import { UNTIL_MAX_US } from '../runs/checkRun.ts'
 import { fullTrace } from '../runs/fullTrace.ts'
-import { loadPatternOf } from '../runs/patternOfRun.ts'
 import type { Intervention } from '../sim/intervention.ts'
 import { BUFFERED_EVENTS_MAX } from '../sim/limits.ts'
 import type { Run } from '../sim/run.ts'
@@ -109,7 +110,7 @@ export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
   } = job
   const keepsTrace = findsCauses || explains.length > 0
   const design = requireDesign(run.design)
-  const whole = (await loadPatternOf(run)) as Pattern
+  const whole = compileDesign(design)
   // Monitors take time, and have no effect on the nodes.
   const pattern = judges ? { ...whole, claims: whole.claims.filter(({ id }) => judges.includes(id)) } : whole
   const hasFault = run.interventions.length > 0
@@ -117,7 +118,8 @@ export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
     ([id, { kind }]) => (kind !== 'recovery' || hasFault) && (judges?.includes(id) ?? true),
   )
   const endless = { ...run, until: UNTIL_MAX_US }
-  const simulation = createSimulation(endless, pattern, resolveSettings(pattern, run.variant, run.parameters))
+  const settings = resolveSettings(pattern, run.variant, run.parameters)
+  const simulation = createSimulation(endless, pattern, settings, { skipsCheckpoints: true })
   const outcomes = new Outcomes()
   const writeLog = createWriteLog(design)
   const growthWatch = new GrowthWatch(design)

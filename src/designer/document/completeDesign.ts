@@ -1,4 +1,5 @@
 // Fills in the defaults that depend on other fields, and the connections that steps and routes imply.
+import { merge } from '../../sim/merge.ts'
 import type { Component, Connection, Design } from '../design.ts'
 import { KINDS } from '../kinds.ts'
 import type { ParsedComponent, ParsedDesign } from './schema.ts'
@@ -54,12 +55,12 @@ function completeComponent(component: ParsedComponent, design: ParsedDesign): Co
   switch (component.kind) {
     case 'client': {
       const { routes = {}, writes = defaultWrites(routes), ...fields } = component
-      return { ...fields, routes, writes }
+      return merge(fields, { routes, writes })
     }
     case 'gateway':
-      return { ...component, routes: component.routes ?? forwardedRoutes(component.id, design) }
+      return merge(component, { routes: component.routes ?? forwardedRoutes(component.id, design) })
     case 'database':
-      return { ...component, writeTimeMs: component.writeTimeMs ?? component.timeMs }
+      return merge(component, { writeTimeMs: component.writeTimeMs ?? component.timeMs })
     default:
       return component
   }

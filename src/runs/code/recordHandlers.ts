@@ -43,7 +43,7 @@ export async function recordHandlers(run: Run): Promise<HandlerRecording> {
   })
   if (!pattern || !contract) throw new Error('The run has no program.')
   const settings = resolveSettings(pattern, run.variant, run.parameters)
-  const simulation = createSimulation(run, pattern, settings, recorder.observer)
+  const simulation = createSimulation(run, pattern, settings, { observer: recorder.observer })
   const { trace } = simulation
   while (!simulation.ended && trace.length < EVENTS_MAX && !recorder.isFull())
     simulation.advance(run.until, EVENTS_PER_BATCH)

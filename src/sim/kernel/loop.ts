@@ -15,6 +15,8 @@ import { copyWorld, type QueueEntry } from './world.ts'
 export interface EventLoop {
   readonly kernel: Kernel
   readonly checkpoints: Checkpoints
+  /** If true, it only has the checkpoint of its start. */
+  readonly skipsCheckpoints: boolean
   /** The events that the nodes recorded while starting, before the first checkpoint. */
   readonly startupEvents: readonly TraceEvent[]
   /**
@@ -27,7 +29,7 @@ export interface EventLoop {
   nextBoundary: number
 }
 
-export function startEventLoop(kernel: Kernel): EventLoop {
+export function startEventLoop(kernel: Kernel, skipsCheckpoints: boolean): EventLoop {
   catchHalt(kernel, () => startNodesAndWorkload(kernel))
   // Time -1 means that all nodes have started, but nothing else at time 0 has happened yet.
   kernel.world.now = -1
@@ -35,6 +37,7 @@ export function startEventLoop(kernel: Kernel): EventLoop {
   return {
     kernel,
     checkpoints: createCheckpoints(world, trace.length),
+    skipsCheckpoints,
     startupEvents: [...trace],
     furthest: { t: -1, count: trace.length, halted: world.halted },
     boundaries: boundariesOf(run.interventions),
@@ -58,7 +61,7 @@ export function runUntil(loop: EventLoop, endUs: number, eventLimit: number): vo
     }
     // Stop and take checkpoints only between instants, so that an edit never finds an instant half processed.
     if (at > world.now && eventCount(kernel) >= eventLimit) return
-    if (at > world.now) checkpoints.saveIfDue(world, eventCount(kernel))
+    if (at > world.now && !loop.skipsCheckpoints) checkpoints.saveIfDue(world, eventCount(kernel))
     world.now = at
     processNext(loop, at)
   }
