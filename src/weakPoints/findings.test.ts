@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { crash, tableOf } from '../../tests/tools/weakPoints.ts'
 import { listAssumptions } from './assumptions.ts'
 import { shownOutages } from './findings.ts'
+import { formatCell } from './reportParts.ts'
 import { judgeCase } from './table.ts'
 import { describeHarm } from './tableTexts.ts'
 
@@ -23,7 +24,7 @@ test('the assumptions say that a failover loses writes only if its standby lags'
   expect(await assumptionsOf({})).not.toContain('loses')
 })
 
-test('a tolerated outage of the writes does not introduce a miss of the reads', async () => {
+test('beside a tolerated outage of the writes, the cell gives the outage of the reads, and not their worst window', async () => {
   const table = await accounts({ lagMs: 2 }, [
     { kind: 'success', route: 'read' },
     { kind: 'success', route: 'write', maxOutageMs: 8000 },
@@ -33,18 +34,25 @@ test('a tolerated outage of the writes does not introduce a miss of the reads', 
     'write',
     ['success-read'],
   ])
-  expect(shownOutages(result)).toEqual([])
+  expect(shownOutages(result).map(({ route }) => route)).toEqual(['read'])
+  expect(formatCell(table.design, result, 'en')).toMatch(/^✗ read \d+% for \d\ss$/)
 })
 
-test('a share of all the routes says “all”, and a count of their misses does not', async () => {
+test('without an outage, a fault’s misses are counted, and only the share of normal operation says “all”', async () => {
   const table = await accounts({}, [{ kind: 'success' }])
   const [violation] = (await judgeCase(table, crash('db'))).violations
   if (!violation) throw new Error('The crash must cost requests.')
   const { severity } = violation
-  const routeOf = (missed: number, value: number) => {
+  const cellOf = (missed: number, value: number, needsFault: boolean) => {
     const requests = { missed }
-    const finding = { violation: { ...violation, severity: { ...severity, value, requests } }, outage: null }
-    return describeHarm(table.design, finding).notes.route?.en
+    const finding = {
+      violation: { ...violation, needsFault, severity: { ...severity, value, requests } },
+      outage: null,
+    }
+    const { notes, short } = describeHarm(table.design, finding)
+    return [notes.route?.en, short.en]
   }
-  expect([routeOf(30, 50), routeOf(1, 98)]).toEqual(['all', undefined])
+  expect(cellOf(30, 50, true)).toEqual([undefined, '30 misses'])
+  expect(cellOf(30, 50, false)).toEqual(['all', '50%'])
+  expect(cellOf(1, 98, false)).toEqual([undefined, '1 miss'])
 })

@@ -42,7 +42,7 @@ const isSameRoute = (a: Outage, b: Outage): boolean => a.client === b.client && 
 export function findingsOf(tried: Outcome): Finding[] {
   const { outage, bystander } = tried
   const caused = causedViolations(tried)
-  const findings = worstFindings(caused, outage)
+  const findings = worstFindings(caused, outage).map((one) => ({ ...one, outage: one.violation.outage ?? one.outage }))
   const surprise = caused.find(({ severity }) => outageOf(severity, bystander))
   if (!bystander || !surprise) return findings
   const addsSomething = (one: Finding) =>
@@ -54,7 +54,7 @@ export const shownViolations = (tried: Outcome): ObjectiveViolation[] => [
   ...new Set(findingsOf(tried).map(({ violation }) => violation)),
 ]
 
-/** The bystander's, and that of the worst route, unless the fault adds nothing to it or only other routes miss their objective. */
+/** Those of the findings, and that of the worst route, unless the fault adds nothing to it or only other routes miss their objective. */
 export function shownOutages(tried: Outcome): NonNullable<Outcome['outage']>[] {
   const { outage, bystander, violations, sameWithoutFault } = tried
   const isUsual = violations.some(
@@ -67,7 +67,9 @@ export function shownOutages(tried: Outcome): NonNullable<Outcome['outage']>[] {
     !outage.isTotal &&
     rates.length > 0 &&
     !rates.some(({ severity }) => countsRoute(severity.requests, outage))
-  return [bystander, isUsual || isRepeated || isBesideThePoint ? null : outage].filter((one) => one !== null)
+  const found = findingsOf(tried).map((finding) => finding.outage)
+  const shown = new Set([bystander, ...found, isUsual || isRepeated || isBesideThePoint ? null : outage])
+  return [...shown].filter((one) => one !== null)
 }
 
 /** Leaves out the dead letters that a finding already counts. */

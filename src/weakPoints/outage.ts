@@ -31,10 +31,13 @@ export interface Sample {
 
 type Counts = Pick<Outage, 'requests' | 'missed'>
 
+/** `percent` is the success that its strictest objective wants. */
+type RouteLosses = Outage & { readonly percent: number }
+
 /** The counts cover the requests of all routes that started in the period. */
 export interface Losses extends Counts {
   /** In the order of the design. */
-  readonly routes: readonly Outage[]
+  readonly routes: readonly RouteLosses[]
   readonly outage: Outage | null
 }
 
@@ -60,13 +63,7 @@ export function measureLosses(design: Design, outcomes: Outcomes, period: Period
       return [{ client, route, percent: target.percent, ...outage, ...(tally.open > 0 && UNFINISHED) }]
     }),
   )
-  const [worst] = routes
-    .filter((one) => one.endedAfterMs !== null || !meets(one.percent, one.missed, one.requests))
-    .map(({ percent: _, ...outage }) => outage)
-    .sort(
-      (a, b) =>
-        Number(a.successPercent === null) - Number(b.successPercent === null) || lostPercent(b) - lostPercent(a),
-    )
+  const worst = worstOutage(routes)
   const total = (field: 'requests' | 'missed') => routes.reduce((sum, one) => sum + one[field], 0)
   const routeCount = clientsOf(design).flatMap((client) => Object.keys(client.routes)).length
   const isTotal =
@@ -75,7 +72,19 @@ export function measureLosses(design: Design, outcomes: Outcomes, period: Period
     routes.every((one) => one.missed > 0 && one.endedAfterMs === null) &&
     lostPercent({ requests: total('requests'), missed: total('missed') }) >= TOTAL_PERCENT
   const outage = worst && isTotal && worst.successPercent !== null ? { ...worst, isTotal } : worst
-  return { requests: total('requests'), missed: total('missed'), routes, outage: outage ?? null }
+  return { requests: total('requests'), missed: total('missed'), routes, outage }
+}
+
+/** Returns null if each of these routes meets its objective over the period, and had no outage in it. */
+export function worstOutage(routes: readonly RouteLosses[]): Outage | null {
+  const [worst] = routes
+    .filter((one) => one.endedAfterMs !== null || !meets(one.percent, one.missed, one.requests))
+    .map(({ percent: _, ...outage }) => outage)
+    .sort(
+      (a, b) =>
+        Number(a.successPercent === null) - Number(b.successPercent === null) || lostPercent(b) - lostPercent(a),
+    )
+  return worst ?? null
 }
 
 export function lostPercent({ requests, missed }: Counts): number {

@@ -1,6 +1,6 @@
 // The kinds of harm that the table tells apart.
 import type { Severity } from '../designer/measurements/measurements.ts'
-import { MISSES_MIN } from './outage.ts'
+import { type Losses, MISSES_MIN, worstOutage } from './outage.ts'
 import type { Outage } from './weakPoints.ts'
 
 /** With less success than this, even a few misses are most of a rare route. */
@@ -29,4 +29,10 @@ export function outageOf(severity: Severity, outage: Outage | null): Outage | nu
   if (!outage || !isRate(severity)) return null
   const isTolerated = isMinor(severity) && outage.successPercent !== null
   return countsRoute(severity.requests, outage) && !isTolerated ? outage : null
+}
+
+/** If the worst route of all is not one that this objective counts, returns the outage of the worst that is. */
+export function ownOutageOf(severity: Severity, { outage, routes }: Losses): Outage | null {
+  if (!outage || countsRoute(severity.requests, outage)) return null
+  return outageOf(severity, worstOutage(routes.filter((route) => countsRoute(severity.requests, route))))
 }

@@ -16,6 +16,7 @@ import { type Fault, interventionsOf, lastEndUs } from './faults.ts'
 import { exceedsChance, hasRecovered } from './figures.ts'
 import { growingBacklogs } from './growingBacklogs.ts'
 import type { DesignJob, DesignJobResult } from './judgeDesign.ts'
+import { ownOutageOf } from './severity.ts'
 import { describeCollapse, describeOutage } from './tableTexts.ts'
 import { isWorse, withFault } from './violations.ts'
 import { unfinishedWorkOf } from './warnings.ts'
@@ -111,16 +112,19 @@ export async function judgeCase(table: Table, fault: Fault | null): Promise<Case
   const sameWithoutFault = fault
     ? [...new Set(missed)].filter((id) => verdicts[id] === 'untested').concat(unchangedHarms(design, normal, result))
     : []
-  const violations = result.violations.map((violation) => {
+  const isMeasured = fault !== null && result.isComplete
+  const withText = (outage: Outage | null) =>
+    outage && { ...outage, text: nameComponents(toSentence(describeOutage(design, outage)), design) }
+  const violations = result.violations.map((violation): ObjectiveViolation => {
+    if (!fault) return violation
     const isSame = sameWithoutFault.includes(violation.objective)
-    return fault ? withFault(design, fault, violation, sameViolationIn(normal, design, violation), isSame) : violation
+    const outage = isMeasured && withText(ownOutageOf(violation.severity, result.losses))
+    const blamed = withFault(design, fault, violation, sameViolationIn(normal, design, violation), isSame)
+    return outage ? { ...blamed, outage } : blamed
   })
   const recovers = result.isComplete ? hasRecovered(result, normal) : null
   const collapses = fault !== null && recovers === false && hasRecovered(normal, normal)
-  const isMeasured = fault !== null && result.isComplete
   const caused = causedViolations({ violations, sameWithoutFault })
-  const withText = (outage: Outage | null) =>
-    outage && { ...outage, text: nameComponents(toSentence(describeOutage(design, outage)), design) }
   const passes = result.isComplete && caused.length === 0 && !collapses
   return {
     ...result,

@@ -121,11 +121,14 @@ interface Harm extends Record<'short' | 'long', LocalizedText> {
 
 const ALL_ROUTES: LocalizedText = { en: 'all', fr: 'toutes' }
 
-/** What a cell says about a finding. */
-export function describeHarm(design: Design, { violation: { severity }, outage }: Finding): Harm {
+/**
+ * What a cell says about a finding. A percentage is that of an outage. Where a fault causes none, the misses are counted,
+ * because the success of the worst window would pass for that of the whole fault.
+ */
+export function describeHarm(design: Design, { violation: { severity, needsFault }, outage }: Finding): Harm {
   const route = outage?.isTotal ? undefined : (outage?.route ?? severity.requests?.route)
+  const isCount = outage ? outage.successPercent === null : isMinor(severity) || (needsFault && isRate(severity))
   // "All 1 miss" would make no sense.
-  const isCount = outage ? outage.successPercent === null : isMinor(severity)
   const everyRoute = isCount ? null : ALL_ROUTES
   const name = route === undefined ? everyRoute : inBoth(() => route)
   const routes = new Set(clientsOf(design).flatMap((client) => Object.keys(client.routes)))
@@ -134,7 +137,7 @@ export function describeHarm(design: Design, { violation: { severity }, outage }
     route: isRate(severity) && routes.size > 1 ? name : null,
     duration: time && { en: `for ${time.en}`, fr: `sur ${time.fr}` },
   }
-  if (!outage) return { ...(isMinor(severity) ? describeFewMisses(severity) : describeSeverity(severity)), notes }
+  if (!outage) return { ...(isCount ? describeMisses(severity) : describeSeverity(severity)), notes }
   const { missed, successPercent, isLowerBound } = outage
   return {
     short: successPercent === null ? countMisses(missed, isLowerBound ? '≥' : '') : formatPercent(successPercent),
@@ -146,7 +149,7 @@ export function describeHarm(design: Design, { violation: { severity }, outage }
 const countMisses = (count: number, sign = ''): LocalizedText =>
   counted(count, [`${sign}# miss`, `${sign}# misses`], [`${sign}# échec`, `${sign}# échecs`])
 
-function describeFewMisses({ requests }: Severity): Record<'short' | 'long', LocalizedText> {
+function describeMisses({ requests }: Severity): Record<'short' | 'long', LocalizedText> {
   const { missed = 0, route } = requests ?? {}
   const [en, fr] = route === undefined ? ['', ''] : [` “${route}”`, ` « ${route} »`]
   return {

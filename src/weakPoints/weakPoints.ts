@@ -181,6 +181,8 @@ export interface ObjectiveViolation {
   readonly severity: Severity
   /** False if the objective is also missed without the fault. */
   readonly needsFault: boolean
+  /** What the fault does to the worst route that this objective counts. Only set if the case's `outage` is about another. */
+  readonly outage?: Outage & { readonly text: LocalizedText }
   readonly cause: ViolationCause
 }
 
