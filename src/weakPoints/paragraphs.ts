@@ -6,7 +6,7 @@ import { requireDesign } from '../designer/document/readDesign.ts'
 import type { Language, LocalizedText } from '../text/localizedText.ts'
 import { toSentence } from '../text/sentences.ts'
 import { shownOutages, shownViolations, shownWarnings, withWarnings } from './findings.ts'
-import { inCatalogueOrder, nameRemedies } from './remedies/catalogue.ts'
+import { describeNoRemedy, inCatalogueOrder, nameRemedies } from './remedies/catalogue.ts'
 import { describeRisks } from './remedies/describeRisks.ts'
 import { QUEUE_NEEDS } from './remedies/queueAdvice.ts'
 import { describeBriefly, formatCell } from './reportParts.ts'
@@ -103,7 +103,7 @@ export function createParagraphWriter(
     const advice = inCatalogueOrder(tried).map((remedy) => ({ remedy, text: describeRemedy(remedy) }))
     const obstacle = tried.obstacle?.[language]
     const obstacles = [
-      advice.length === 0 && violations.length > 0 && texts.noRemedy(nameRemedies(tried.tried, language)),
+      advice.length === 0 && violations.length > 0 && describeNoRemedy(tried.tried, language),
       obstacle && omitRepeated(obstacle, [obstacle, QUEUE_NEEDS[language]]),
     ].flatMap((line) => line || [])
     return { ending, violations, advice, obstacles }

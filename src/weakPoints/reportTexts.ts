@@ -36,7 +36,6 @@ const en = {
   cause: (objective: string, cause: string) => `${objective}: ${cause}`,
   stopped: 'A simulation limit stopped this run early. Replay it with “run” to see which one.',
   remedy: (ids: string, remedy: string) => `Remedy for ${ids}: ${remedy}`,
-  noRemedy: (tried: string) => (tried ? `No remedy helped. Tried: ${tried}.` : 'No standard remedy applies.'),
   replay: (link: string) => `Replay: ${link}`,
   sameConsequence: 'Same consequence',
   asAbove: (remedy: string) => `${remedy}, as above.`,
@@ -98,8 +97,6 @@ const fr: typeof en = {
   cause: (objective, cause) => `${objective} : ${cause}`,
   stopped: 'Une limite de la simulation a écourté cette exécution. Rejouez-la avec « run » pour savoir laquelle.',
   remedy: (ids, remedy) => `Remède pour ${ids} : ${remedy}`,
-  noRemedy: (tried) =>
-    tried ? `Aucun remède n’a été utile. Remèdes essayés : ${tried}.` : 'Aucun remède classique ne s’applique.',
   replay: (link) => `Pour rejouer : ${link}`,
   sameConsequence: 'Même conséquence',
   asAbove: (remedy) => `${remedy}, comme plus haut.`,

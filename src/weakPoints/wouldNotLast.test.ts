@@ -162,7 +162,7 @@ describe('a remedy', { tags: 'long' }, () => {
     }
     const { remedies, obstacle } = await tryCase(design, crash('stock'))
     expect(remedies.map(({ id }) => id)).not.toContain('timeout')
-    expect(obstacle?.en).toContain('would pass this short test but not last: a timeout')
+    expect(obstacle?.en).toMatch(/With a timeout, this run meets .*, but a longer run does not/)
   })
 })
 

@@ -34,7 +34,9 @@ test('it is withheld if that outweighs the requests that it saves', async () => 
   })
   const { mitigations, obstacle } = await findRemedies(table, kill('pg'))
   expect(mitigations).toEqual([])
-  expect(obstacle?.en).toContain('more writes than it saves requests: automatic failover.')
+  expect(obstacle?.en).toMatch(
+    /With automatic failover, this run goes better, but .* as many writes as it saves requests/,
+  )
 })
 
 test('the duplicates of a remedy’s run are counted like those of a cell', async () => {

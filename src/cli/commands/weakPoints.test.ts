@@ -307,6 +307,6 @@ test('the edit that docs/designs.md asks for is the remedy that it shows, and it
   expect(bulkhead?.design).toEqual(requireDesign({ ...design, connections }))
 
   const remedy = bulkhead && (await tryRemedy(table, fault, bulkhead))
-  if (!remedy || typeof remedy === 'string') throw new Error('The bulkhead must be offered.')
+  if (!remedy || 'reason' in remedy) throw new Error('The bulkhead must be offered.')
   expect(page).toContain(`Remedy for ${remedy.fixes}: ${remedy.text.en} ${remedy.effect.en}`.replace(/\s/g, ' '))
 })

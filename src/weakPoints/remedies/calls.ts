@@ -10,11 +10,11 @@ import { roundTimeout } from '../../designer/roundTimeout.ts'
 import type { HeldWorkers } from '../weakPoints.ts'
 import { mayWrite } from './arrivals.ts'
 import { editConnections } from './designEdits.ts'
-import { type Symptom, timeLimitMs } from './symptom.ts'
+import { type Server, type Symptom, timeLimitMs } from './symptom.ts'
 
 const TIMEOUT_PER_P99 = 3
-/** An optional call that times out only degrades its response, so it needs less of a margin. */
-const OPTIONAL_TIMEOUT_PER_P99 = 1.5
+/** For a call whose timeout fails no request, because it is optional, or is retried on another replica. */
+const TIGHT_TIMEOUT_PER_P99 = 1.5
 const TIMEOUT_MS_MIN = 100
 /** With fewer calls, their p99 says too little. */
 const CALLS_MIN = 20
@@ -52,7 +52,20 @@ export function cutsCallShort(design: Design, { from, to }: Connection, changes:
 
 export function timeOut(symptom: Symptom): Design | undefined {
   const { design, suspect } = symptom
-  return suspect && editConnections(design, suspect.id, (connection) => shortenTimeout(symptom, connection))
+  return shortenTimeouts(design, (connection) =>
+    connection.to === suspect?.id ? shortenTimeout(symptom, connection, marginOf(symptom, connection, suspect)) : {},
+  )
+}
+
+/** A retry on another replica only helps if it comes in time for the objective, which can take the smaller margin. */
+function marginOf(symptom: Symptom, connection: Connection, { replicas }: Server): number {
+  const isRetryLate = !retriesInTime(symptom, connection, safeTimeoutMs(symptom, connection))
+  return retries(connection) && replicas > 1 && isRetryLate ? TIGHT_TIMEOUT_PER_P99 : TIMEOUT_PER_P99
+}
+
+function retriesInTime(measured: Measured, connection: Connection, timeoutMs: number): boolean {
+  const { backoffMs } = connection.retry ?? NO_RETRY
+  return timeoutMs + backoffMs + healthyP99Ms(measured, connection) <= timeLimitMs(measured.design)
 }
 
 /** A timeout covers a whole connection, so a single step that needs the response makes it required. */
@@ -68,19 +81,31 @@ export function hurryOptionalCalls(symptom: Symptom): Design | undefined {
   const { design, suspect, bottleneck, cause } = symptom
   const slow = suspect?.id ?? bottleneck?.id ?? cause.time[0]?.at
   if (!slow) return undefined
-  return editConnections(design, null, (connection) =>
+  return shortenTimeouts(design, (connection) =>
     isOptional(design, connection) && reaches(design, connection.to, slow, 'calls')
-      ? shortenTimeout(symptom, connection, OPTIONAL_TIMEOUT_PER_P99)
+      ? shortenTimeout(symptom, connection, TIGHT_TIMEOUT_PER_P99)
       : {},
   )
 }
 
 /** Gives a timeout to each of the connections on which lost calls hold workers. */
 export function freeWorkers(measured: Measured, { calls }: HeldWorkers): Design {
-  return editConnections(measured.design, null, (connection) =>
+  return shortenTimeouts(measured.design, (connection) =>
     calls.some(({ from, to }) => from === connection.from && to === connection.to)
       ? shortenTimeout(measured, connection)
       : {},
+  )
+}
+
+/** A write that times out may still be applied, so each caller that would then repeat it sends an idempotency key. */
+function shortenTimeouts(design: Design, changesFor: (connection: Connection) => Partial<Connection>): Design {
+  const shortened = editConnections(design, null, changesFor)
+  const writes = design.connections.filter(
+    (connection, index) =>
+      connection.timeoutMs !== shortened.connections[index]?.timeoutMs && mayWrite(design, connection),
+  )
+  return withKeys(shortened, ({ from, to }) =>
+    writes.some((write) => (write.from === from && write.to === to) || reaches(design, to, write.from, 'calls')),
   )
 }
 
@@ -118,9 +143,7 @@ export function retry(symptom: Symptom): Design | undefined {
     const fits = !cutsCallShort(design, connection, changes)
     // A quick failure leaves time for both attempts, and a deadline ends them when the caller gives up.
     if (!fault || fault.kind === 'kill') return fits ? changes : withDeadline(design, connection, changes)
-    return fits && timeoutMs + NO_RETRY.backoffMs + healthyP99Ms(symptom, connection) <= timeLimitMs(design)
-      ? changes
-      : {}
+    return fits && retriesInTime(symptom, { ...connection, ...changes }, timeoutMs) ? changes : {}
   })
 }
 
@@ -145,12 +168,10 @@ export function budgetRetries({ design, bottleneck, suspect }: Symptom): Design 
 
 export const sendKeys = ({ design }: Symptom): Design => withKeys(design)
 
-/** A worker needs a key even without retries, because its messages can be delivered again. Default: for all `callers`. */
-export function withKeys(design: Design, callers?: readonly string[]): Design {
+/** A worker needs a key even without retries, because its messages can be delivered again. */
+export function withKeys(design: Design, isChosen: (connection: Connection) => boolean = () => true): Design {
   return editConnections(design, null, (connection, caller) =>
-    (callers?.includes(caller.id) ?? true) &&
-    (retries(connection) || caller.kind === 'worker') &&
-    mayWrite(design, connection)
+    isChosen(connection) && (retries(connection) || caller.kind === 'worker') && mayWrite(design, connection)
       ? { retry: { ...NO_RETRY, ...connection.retry, idempotencyKey: true } }
       : {},
   )

@@ -268,3 +268,13 @@ export function nameRemedies(ids: readonly string[], language: Language): string
     language,
   )
 }
+
+/** For a case without advice. It does not say that these failed to help, since one may have been refused for its cost. */
+export function describeNoRemedy(tried: readonly string[], language: Language): string {
+  const names = nameRemedies(tried, language)
+  if (!names) return { en: 'No standard remedy applies.', fr: 'Aucun remède classique ne s’applique.' }[language]
+  return {
+    en: `We found no remedy to offer. Tried: ${names}.`,
+    fr: `Nous n’avons trouvé aucun remède à proposer. Remèdes essayés : ${names}.`,
+  }[language]
+}

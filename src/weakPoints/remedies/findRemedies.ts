@@ -1,16 +1,17 @@
 // Tries the catalogue's remedies on one case of the table, and keeps those that help and are safe.
-import { inBoth, joinSentences } from '../../text/sentences.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import { joinSentences } from '../../text/sentences.ts'
 import type { Fault } from '../faults.ts'
 import { reducesLosses } from '../outage.ts'
 import { shortenPileUp } from '../pileUps.ts'
 import { isRate } from '../severity.ts'
 import { judgeCase, type Table } from '../table.ts'
 import { type Case, causedViolations, type ObjectiveViolation } from '../weakPoints.ts'
-import { type Candidate, candidatesFor, nameRemedies } from './catalogue.ts'
+import { type Candidate, candidatesFor } from './catalogue.ts'
 import { findObstacle } from './obstacle.ts'
-import { harmsData, harmsHealthy, harmsOtherFault, onlyOutlastsTest, withheld, wouldNotLast } from './remedyTexts.ts'
+import { wouldNotLast } from './remedyTexts.ts'
 import { symptomOf } from './symptom.ts'
-import { type Refusal, type TestedRemedy, tryRemedy } from './tryRemedy.ts'
+import { type TestedRemedy, tryRemedy } from './tryRemedy.ts'
 
 export interface Advice extends Pick<Case, 'obstacle' | 'tried'> {
   readonly remedies: readonly TestedRemedy[]
@@ -27,13 +28,7 @@ export async function findRemedies(table: Table, fault: Fault | null, isBrief = 
   const violations = causedViolations(cell)
   const symptoms = new Map(violations.map((one) => [one.objective, symptomOf(design, fault, one, latencies)]))
   const tried: string[] = []
-  const refused: Record<Refusal, string[]> = {
-    collapses: [],
-    'harms-healthy': [],
-    'harms-other-fault': [],
-    'harms-data': [],
-    'would-not-last': [],
-  }
+  const refusals: LocalizedText[] = []
   const offers: TestedRemedy[] = []
   const isFixed = ({ objective }: ObjectiveViolation) => offers.some(({ fixes }) => fixes.includes(objective))
   const hasEnough = () => offers.filter((offer) => reducesLosses(cell.losses, offer.losses)).length >= ENOUGH_OFFERS
@@ -47,23 +42,18 @@ export async function findRemedies(table: Table, fault: Fault | null, isBrief = 
     tried.push(...candidates.map(({ id }) => id))
     for (const [index, candidate] of candidates.entries()) {
       const result = results[index]
-      if (typeof result === 'string') refused[result].push(candidate.id)
+      if (result && 'reason' in result) refusals.push(result.reason)
       else if (result && addsSomething(candidate, result, offers)) offers.push(result)
     }
   }
 
-  const namesOf = (ids: readonly string[]) => inBoth((lang) => nameRemedies(ids, lang))
   const obstacle = joinSentences([
     findObstacle(
       design,
       fault,
       violations.filter((violation) => !isFixed(violation)),
     ),
-    refused['harms-healthy'].length > 0 && harmsHealthy(namesOf(refused['harms-healthy'])),
-    refused.collapses.length > 0 && withheld(namesOf(refused.collapses)),
-    refused['harms-other-fault'].length > 0 && harmsOtherFault(namesOf(refused['harms-other-fault'])),
-    refused['harms-data'].length > 0 && harmsData(namesOf(refused['harms-data'])),
-    refused['would-not-last'].length > 0 && onlyOutlastsTest(namesOf(refused['would-not-last'])),
+    ...refusals,
   ])
   const described = isBrief ? offers : await Promise.all(offers.map((offer) => sayHowLong(table, offer)))
   return {

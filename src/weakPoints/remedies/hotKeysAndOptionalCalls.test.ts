@@ -82,3 +82,18 @@ describe('a slow call', () => {
     expect(tried).not.toContain('optional-timeout')
   })
 })
+
+test('a call that is retried on another replica gets a timeout that leaves time for the retry', async () => {
+  const search = (call: object) => ({
+    faultlineDesign: 1,
+    components: [
+      { id: 'users', kind: 'client', rate: 10, routes: { read: 1 } },
+      { id: 'search', kind: 'service', replicas: 2, workers: 16, timeMs: 200, shape: 'fixed' },
+    ],
+    connections: [{ from: 'users', to: 'search', timeoutMs: 1000, ...call }],
+    objectives: [{ kind: 'success', percent: 90, withinMs: 800 }],
+  })
+  const { remedies } = await tryCase(search({ retry: { attempts: 3, backoffMs: 10 } }), slow('search'))
+  expect(remedies[0]).toMatchObject({ id: 'timeout', fixes: ['success'] })
+  expect((await tryCase(search({}), slow('search'))).tried).not.toContain('timeout')
+})

@@ -177,5 +177,5 @@ export function shortenLease(symptom: Symptom): Design | undefined {
   const leaseMs = roundTimeout(neededMs, Math.ceil)
   const shorter = editComponent(design, queue.id, withDeliveries(queue, leaseMs, objective.withinMs))
   const needsKeys = design.objectives.some(({ kind }) => kind === 'no-duplicate-write')
-  return needsKeys ? withKeys(shorter, workers) : shorter
+  return needsKeys ? withKeys(shorter, ({ from }) => workers.includes(from)) : shorter
 }

@@ -41,13 +41,6 @@ export function harmsMoreData({ en, fr }: LocalizedText, before: number, after: 
   }
 }
 
-export function harmsData({ en, fr }: LocalizedText): LocalizedText {
-  return {
-    en: `Not offered, because it would lose, repeat or leave unfinished more writes than it saves requests: ${en}.`,
-    fr: `Écarté, car il y aurait plus d’écritures perdues, répétées ou inachevées que de requêtes sauvées : ${fr}.`,
-  }
-}
-
 export function fewerLateMessages(before: number, after: number): LocalizedText {
   return {
     en: `The number of late or dead messages goes from ${before} to ${after}.`,
@@ -78,32 +71,63 @@ export function degrades(count: number, total: number): LocalizedText {
   return { en: `${count} of ${total} responses are degraded.`, fr: `${count} réponses sur ${total} sont dégradées.` }
 }
 
-export function withheld({ en, fr }: LocalizedText): LocalizedText {
+const quoteAll = (titles: readonly LocalizedText[]): LocalizedText =>
+  joinPhrases(titles.map(({ en, fr }) => ({ en: `“${en}”`, fr: `« ${fr} »` })))
+
+/** Says what a remedy that is not offered gains under the fault, and what it costs. `cost` is a clause. */
+export function refusal(name: LocalizedText, fixed: readonly LocalizedText[], cost: LocalizedText): LocalizedText {
+  const { en, fr } = quoteAll(fixed)
+  const gain =
+    fixed.length > 0
+      ? { en: `this run meets ${en}`, fr: `cette exécution atteint ${fr}` }
+      : { en: 'this run goes better', fr: 'cette exécution se passe mieux' }
   return {
-    en: `Not offered, because the system would then collapse under a spike of traffic that it now survives: ${en}.`,
-    fr: `Écarté, car le système s’effondrerait alors lors d’un pic de trafic auquel il résiste actuellement : ${fr}.`,
+    en: `With ${name.en}, ${gain.en}, but ${cost.en}, so that change is not offered.`,
+    fr: `Avec ${name.fr}, ${gain.fr}, mais ${cost.fr} : cette modification n’est donc pas proposée.`,
   }
 }
 
-export function harmsHealthy({ en, fr }: LocalizedText): LocalizedText {
-  return {
-    en: `Not offered, because requests would then fail without any fault: ${en}.`,
-    fr: `Écarté, car des requêtes échoueraient alors sans aucune panne : ${fr}.`,
-  }
+export function breaks(titles: readonly LocalizedText[]): LocalizedText {
+  const { en, fr } = quoteAll(titles)
+  return { en: `it does not pass ${en}`, fr: `elle ne valide pas ${fr}` }
 }
 
-export function harmsOtherFault({ en, fr }: LocalizedText): LocalizedText {
-  return {
-    en: `Not offered, because another fault would then do more harm: ${en}.`,
-    fr: `Écarté, car une autre panne ferait alors plus de dégâts : ${fr}.`,
-  }
+export function breaksWithoutFault(titles: readonly LocalizedText[]): LocalizedText {
+  const { en, fr } = quoteAll(titles)
+  return { en: `the run without faults does not pass ${en}`, fr: `l’exécution sans panne ne valide pas ${fr}` }
 }
 
-export function onlyOutlastsTest({ en, fr }: LocalizedText): LocalizedText {
-  return {
-    en: `Not offered, because it would pass this short test but not last: ${en}.`,
-    fr: `Écarté, car l’architecture passerait ce court test sans tenir dans la durée : ${fr}.`,
-  }
+export const COSTS = {
+  staysDown: {
+    en: 'the system stays down after the fault',
+    fr: 'le système ne se rétablit pas après la panne',
+  },
+  holdsWorkers: {
+    en: 'lost calls still hold workers or connections after the repair',
+    fr: 'des appels perdus retiennent encore des workers ou des connexions après la réparation',
+  },
+  harmsData: {
+    en: 'it loses, repeats or leaves unfinished at least as many writes as it saves requests',
+    fr: 'il y a au moins autant d’écritures perdues, répétées ou inachevées que de requêtes sauvées',
+  },
+  wouldNotLast: {
+    en: 'a longer run does not',
+    fr: 'une exécution plus longue n’y parvient pas',
+  },
+  harmsHealthy: {
+    en: 'more requests or messages fail or are late without any fault',
+    fr: 'davantage de requêtes ou de messages échouent ou arrivent trop tard sans aucune panne',
+  },
+  collapses: {
+    en: 'the system collapses under a spike of traffic that it now survives',
+    fr: 'le système s’effondre lors d’un pic de trafic auquel il résiste actuellement',
+  },
+  harmsOtherFault: { en: 'another fault does more harm', fr: 'une autre panne fait plus de dégâts' },
+} satisfies Record<string, LocalizedText>
+
+export const NEEDS_KEYS: LocalizedText = {
+  en: 'Without idempotency keys, this change duplicates writes.',
+  fr: 'Sans clés d’idempotence, cette modification duplique des écritures.',
 }
 
 export function wouldNotLast({ en, fr }: LocalizedText): LocalizedText {
@@ -176,7 +200,7 @@ export function longerFault(endUs: number): LocalizedText {
 }
 
 export function bothMiss(titles: readonly LocalizedText[]): LocalizedText {
-  const { en, fr } = joinPhrases(titles.map((title) => ({ en: `“${title.en}”`, fr: `« ${title.fr} »` })))
+  const { en, fr } = quoteAll(titles)
   return { en: `Under it, both also miss ${en}.`, fr: `Toutes deux manquent alors aussi ${fr}.` }
 }
 

@@ -3,7 +3,7 @@ import type { Component, Design } from '../../designer/design.ts'
 import { objectivesById } from '../../designer/objectives/claimsOf.ts'
 import { describeObjective } from '../../designer/objectives/wording.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { joinSentences } from '../../text/sentences.ts'
+import { inBoth, joinSentences } from '../../text/sentences.ts'
 import { type Fault, faultEndUs } from '../faults.ts'
 import { hasRecovered } from '../figures.ts'
 import { growingBacklogs } from '../growingBacklogs.ts'
@@ -16,8 +16,8 @@ import { type CaseResult, type DesignRun, judgeCase, type Table, type TestedPile
 import { describeSeverity } from '../tableTexts.ts'
 import { CLEAR_POINTS } from '../violations.ts'
 import { causedViolations, idsWith, type ObjectiveViolation, type Remedy } from '../weakPoints.ts'
-import { freeWorkers } from './calls.ts'
-import type { Candidate } from './catalogue.ts'
+import { freeWorkers, withKeys } from './calls.ts'
+import { type Candidate, nameRemedies } from './catalogue.ts'
 import { describeChanges } from './describeChanges.ts'
 import { describeRisks } from './describeRisks.ts'
 import * as texts from './remedyTexts.ts'
@@ -40,12 +40,15 @@ export interface TestedRemedy extends Omit<Remedy, 'design' | 'link' | 'pileUp'>
   readonly pileUp: TestedPileUp | null
 }
 
-/** Why a remedy that helps is not offered. */
-export type Refusal = 'collapses' | 'harms-healthy' | 'harms-other-fault' | 'harms-data' | 'would-not-last'
+/** A remedy that helps under the fault, but fails another check. */
+export interface Refusal {
+  /** Says both. */
+  readonly reason: LocalizedText
+}
 
 /**
- * Returns null unless the remedy fixes an objective or clearly helps, with two seeds, and does no harm without the fault, with
- * three. One that leaves workers waiting for lost calls comes back with the timeouts that free them.
+ * Returns null unless the remedy fixes an objective or clearly helps, with two seeds. One that leaves workers waiting for lost
+ * calls comes back with the timeouts that free them, and one that duplicates writes comes back with idempotency keys.
  */
 export async function tryRemedy(
   table: Table,
@@ -83,7 +86,6 @@ export async function tryRemedy(
   const run = table.runOf(design, fault, endUs)
   const result = await table.simulate({
     run,
-    stopAtAny: idsWith('held', before),
     explains: dataObjectivesOf(design).filter((objective) => before.verdicts[objective] === 'violated'),
     ...(!before.collapse && {
       stopAtAll: violated,
@@ -91,12 +93,7 @@ export async function tryRemedy(
       stopAboveLate: backlogs.length > 0 ? before.lateMessages / 2 : undefined,
     }),
   })
-  if (
-    !result.isComplete ||
-    breaksObjective(before, result, cell.sameWithoutFault) ||
-    (before.recovers && !hasRecovered(result, normal))
-  )
-    return null
+  if (!result.isComplete) return null
   const credited = fixesOnlyTargets ? targets : violated
   const lucky = cell.violations.filter(
     (violation) =>
@@ -105,11 +102,10 @@ export async function tryRemedy(
   const doomed = [...growingBacklogs(design), ...lucky].map(({ objective }) => objective)
   const held = credited.filter((objective) => result.verdicts[objective] === 'held' && !doomed.includes(objective))
   if (held.length === 0 && !helps(result)) return null
-  if (result.heldWorkers) {
-    const freed = freeWorkers({ design, latencies: normal.latencies }, result.heldWorkers)
-    if (describeChanges(design, freed).length === 0) return 'would-not-last'
-    return tryRemedy(table, fault, { ...candidate, design: freed, facesSpike: true })
-  }
+  const freed = result.heldWorkers ? freeWorkers({ design, latencies: normal.latencies }, result.heldWorkers) : design
+  const isFreed = describeChanges(design, freed).length > 0
+  const withTimeouts = isFreed && (await tryRemedy(table, fault, { ...candidate, design: freed, facesSpike: true }))
+  if (withTimeouts) return withTimeouts
 
   const again = await table.simulate({
     run: withLaterSeed(run, 1),
@@ -119,7 +115,20 @@ export async function tryRemedy(
   const fixes = held.filter((objective) => again.verdicts[objective] !== 'violated')
   const eased = [...fixes, ...improvedRates(result), ...(savesMessages(result) ? backlogs : [])]
   if (fixes.length === 0 && !(eased.length > 0 && helps(result) && helps(again))) return null
-  if (fixes.length === 0 && costsMoreThanItSaves(before, result)) return 'harms-data'
+
+  const refuse = (cost: LocalizedText): Refusal => ({
+    reason: texts.refusal(
+      inBoth((lang) => nameRemedies([id], lang)),
+      titlesOf(design, fixes),
+      cost,
+    ),
+  })
+  const broken = brokenObjectives(before, result, cell.sameWithoutFault)
+  if (broken.length > 0)
+    return (await tryWithKeys(table, fault, candidate, broken)) ?? refuse(texts.breaks(titlesOf(design, broken)))
+  if (before.recovers && !hasRecovered(result, normal)) return refuse(texts.COSTS.staysDown)
+  if (result.heldWorkers) return refuse(texts.COSTS.holdsWorkers)
+  if (fixes.length === 0 && costsMoreThanItSaves(before, result)) return refuse(texts.COSTS.harmsData)
 
   const { growth } = result
   const atRisk = growth ? fixes.filter((objective) => threatens(design, growth, objective)) : []
@@ -127,17 +136,21 @@ export async function tryRemedy(
   const pileUp = growth && (await findPileUp(table, { design, fault, judges: watched }, growth))
   // A queue is there to sit out a fault, and no setting makes it do so for ever.
   const mayBuyTime = fault && growth && isBacklog(design, growth)
-  if (!mayBuyTime && atRisk.some((objective) => objective === pileUp?.objective)) return 'would-not-last'
+  if (!mayBuyTime && atRisk.some((objective) => objective === pileUp?.objective))
+    return refuse(texts.COSTS.wouldNotLast)
 
-  const calm = fault
-    ? await table.simulate({ run: table.runOf(design, null), stopAtAny: idsWith('held', normal) })
-    : result
-  if (breaksObjective(normal, calm) || fixes.some((objective) => calm.verdicts[objective] === 'violated')) return null
+  const calm = fault ? await table.simulate({ run: table.runOf(design, null) }) : result
+  const brokenInCalm = [
+    ...brokenObjectives(normal, calm),
+    ...idsWith('violated', calm).filter((one) => fixes.includes(one)),
+  ]
+  if (brokenInCalm.length > 0) return refuse(texts.breaksWithoutFault(titlesOf(design, brokenInCalm)))
   if (calm.losses.missed > MISSES_MIN && lostPercent(calm.losses) * REMAINING_SHARE_MAX > lostPercent(normal.losses))
-    return null
-  if (fault && (await harmsHealthySystem(table, design, { before: normal, after: calm }))) return 'harms-healthy'
-  if (facesSpike && (await collapsesUnderSpike(table, design))) return 'collapses'
-  if (loosens && (await breaksUnderOtherFault(table, design, fault))) return 'harms-other-fault'
+    return refuse(texts.COSTS.harmsHealthy)
+  if (fault && (await harmsHealthySystem(table, design, { before: normal, after: calm })))
+    return refuse(texts.COSTS.harmsHealthy)
+  if (facesSpike && (await collapsesUnderSpike(table, design))) return refuse(texts.COSTS.collapses)
+  if (loosens && (await breaksUnderOtherFault(table, design, fault))) return refuse(texts.COSTS.harmsOtherFault)
 
   const { losses, successPercent, degraded, succeeded, until } = result
   const [lostBefore, lostAfter] = [Math.ceil(lostPercent(before.losses)), Math.ceil(lostPercent(losses))]
@@ -145,10 +158,9 @@ export async function tryRemedy(
   const others = fixed.filter((severity) => !isRate(severity))
   const changesRequests =
     rates.length > 0 && (others.length < fixed.length || savesRequests(result) || lostAfter > lostBefore)
-  const bothMiss = [...objectivesById(design)]
-    .filter(([objective]) => result.verdicts[objective] === 'violated' && !violated.includes(objective))
-    .filter(([objective]) => !cell.sameWithoutFault.includes(objective))
-    .map(([, objective]) => describeObjective(objective).title)
+  const bothMiss = idsWith('violated', result).filter(
+    (one) => !violated.includes(one) && !cell.sameWithoutFault.includes(one),
+  )
   const refused = normal.succeeded - calm.succeeded
   const effect = joinSentences([
     ...addedDataHarms(before, result).map((harm) =>
@@ -158,7 +170,7 @@ export async function tryRemedy(
     ...(changesRequests ? describeLosses(design, eased, [before.losses, losses], fault !== null) : []),
     savesMessages(result) && texts.fewerLateMessages(before.lateMessages, result.lateMessages),
     isLonger && texts.longerFault(endUs),
-    bothMiss.length > 0 && texts.bothMiss(bothMiss),
+    bothMiss.length > 0 && texts.bothMiss(titlesOf(design, bothMiss)),
     before.collapse && describeRecovery(result, normal),
     degraded - before.degraded > (succeeded * CLEAR_POINTS) / 100 && texts.degrades(degraded, succeeded),
     refused > Math.max(MISSES_MIN, normal.succeeded / 100) && texts.refusesInCalm(normal.succeeded, calm.succeeded),
@@ -178,6 +190,25 @@ export async function tryRemedy(
     losses,
     pileUp,
   }
+}
+
+/** Returns null unless the remedy only breaks the objective on duplicate writes, and can be offered with idempotency keys. */
+async function tryWithKeys(
+  table: Table,
+  fault: Fault | null,
+  candidate: Candidate,
+  broken: readonly string[],
+): Promise<TestedRemedy | null> {
+  const design = withKeys(candidate.design)
+  const onlyDuplicates = broken.every((id) => objectivesById(design).get(id)?.kind === 'no-duplicate-write')
+  if (!onlyDuplicates || describeChanges(candidate.design, design).length === 0) return null
+  const remedy = await tryRemedy(table, fault, { ...candidate, design })
+  if (!remedy || 'reason' in remedy) return null
+  return { ...remedy, effect: joinSentences([remedy.effect, texts.NEEDS_KEYS]) }
+}
+
+function titlesOf(design: Design, ids: readonly string[]): LocalizedText[] {
+  return [...objectivesById(design)].flatMap(([id, one]) => (ids.includes(id) ? describeObjective(one).title : []))
 }
 
 /** A system has not recovered while messages are stuck in a queue. */
@@ -229,14 +260,14 @@ function failsOverTooLate(before: Design, after: Design, { objective, cause }: O
   return added.detectMs + added.promoteMs > target.withinMs
 }
 
-/** True if an objective that held no longer does, or one that was untested is violated, unless it is `alreadyMissed` without faults. */
-function breaksObjective(
+/** Those that held and no longer do, and those that were untested and are violated, unless they are `alreadyMissed` without faults. */
+function brokenObjectives(
   before: DesignJobResult,
   after: DesignJobResult,
   alreadyMissed: readonly string[] = [],
-): boolean {
-  return (
-    idsWith('held', before).some((id) => after.verdicts[id] !== 'held') ||
-    idsWith('untested', before).some((id) => after.verdicts[id] === 'violated' && !alreadyMissed.includes(id))
-  )
+): string[] {
+  return [
+    ...idsWith('held', before).filter((id) => after.verdicts[id] !== 'held'),
+    ...idsWith('untested', before).filter((id) => after.verdicts[id] === 'violated' && !alreadyMissed.includes(id)),
+  ]
 }

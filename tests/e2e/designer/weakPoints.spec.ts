@@ -171,7 +171,7 @@ test('says when a design is unfinished, when a worker fails, and when no remedy 
   await showTab(page, 'Weak points')
   await panel.getByRole('button', { name: 'Try again' }).click()
   await expect(panel).toContainText('This design misses its objectives in normal operation')
-  await expect(panel).toContainText('No remedy helped. Tried: a timeout and retries.')
+  await expect(panel).toContainText('We found no remedy to offer. Tried: a timeout and retries.')
 })
 
 test('a fault without a remedy is explained and accepted, and an overload gets a warning @exhaustive', async ({

@@ -6,7 +6,7 @@ import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { useSession } from '../../../session/store.ts'
 import { capitalize } from '../../../text/grammar.ts'
 import { isSystemFault } from '../../../weakPoints/faults.ts'
-import { nameRemedies } from '../../../weakPoints/remedies/catalogue.ts'
+import { describeNoRemedy, nameRemedies } from '../../../weakPoints/remedies/catalogue.ts'
 import type { TestedRemedy } from '../../../weakPoints/remedies/tryRemedy.ts'
 import { causedViolations } from '../../../weakPoints/weakPoints.ts'
 import controls from '../../ui/components/controls.module.css'
@@ -30,7 +30,7 @@ export function Remedies(props: Props) {
   const { advice, fault, isRequired, result } = props.cell
   const remedies = advice?.remedies ?? []
   let excuse = t.searching
-  if (advice) excuse = advice.mitigations.length > 0 ? t.onlyPartial : t.noRemedy(nameRemedies(advice.tried, language))
+  if (advice) excuse = advice.mitigations.length > 0 ? t.onlyPartial : describeNoRemedy(advice.tried, language)
   // A collapse outlasts its fault, so it needs a cure however rare the fault is.
   const isStuck = advice && (remedies.length === 0 || advice.obstacle) && !result?.collapse
   return (
