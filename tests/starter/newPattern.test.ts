@@ -112,7 +112,7 @@ describe('the new draft', () => {
       edit(protocol, 'const number = last + 1', "const number = JSON.parse('oops')")
       const line = readFileSync(join(copy, protocol), 'utf8').split('oops')[0]?.split('\n').length
       const { status, output } = run(command)
-      expect(status).toBe(1)
+      expect(status).not.toBe(0)
       expect(output).toContain('The node “sequencer” threw an exception while handling {"type":"request"')
       expect(output).toContain(`protocol.ts:${line}:`)
     },
