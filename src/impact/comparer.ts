@@ -10,7 +10,7 @@ import { faultsUntil, healthyRunOf } from './faults.ts'
 import { type ImpactKind, kindOf, type Period } from './kind.ts'
 import { createObserver, type Observation, type Observer } from './observer.ts'
 import { summarizeRequests } from './requestSummary.ts'
-import { countSent } from './status/requestLog.ts'
+import { countSent, isServed, markAt } from './status/requestLog.ts'
 import type { StatusChange, StatusHistory } from './status/statusHistory.ts'
 
 export interface Difference extends Omit<Observation, 'history'> {
@@ -22,6 +22,8 @@ export interface Difference extends Omit<Observation, 'history'> {
   readonly run: Period
   readonly healthy: Period
   readonly healthyNodes: Observation['lastNodes']
+  /** True if the healthy run is `stopped` too, and has never served a request. */
+  readonly isAlreadyDown: boolean
 }
 
 /** Serves one run and its edited versions, which may differ in their lines and their end. */
@@ -54,11 +56,16 @@ export function createComparer(first: Run, pattern: Pattern): Comparer {
       ...periods,
       faults,
       healthyNodes: usual.lastNodes,
+      isAlreadyDown: periods.healthy.status.level === 'stopped' && !hasServed(usual),
       kind: kindOf(periods.run, periods.healthy, unsent),
     }
   }
 
   return { pattern, topology: pattern.topology(settings, first.variant, first.seed), observe, compare }
+}
+
+function hasServed({ history: { requests }, t }: Observation): boolean {
+  return requests.marks.some((_, index) => isServed(markAt(requests, index, t)))
 }
 
 function periodOf(history: StatusHistory, from: number, to: number): Period {

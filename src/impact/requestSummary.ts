@@ -1,5 +1,5 @@
 // Measures the marks of a part of a run. Times are in µs.
-import { countSent, type MarkCounts, markAt, noMarks, type RequestLog } from './status/requestLog.ts'
+import { countSent, isServed, type MarkCounts, markAt, noMarks, type RequestLog } from './status/requestLog.ts'
 
 /** Requests in a row of which none succeeded, even in part. It lasts until the next one is sent. */
 interface Silence {
@@ -39,7 +39,7 @@ export function summarizeRequests(log: RequestLog, from: number, to: number): Re
     counts[mark] += 1
     if (mark === 'waiting') longestWait = Math.max(longestWait, to - sentAt)
     if (mark === 'succeeded') latencies.push(endedAt - sentAt)
-    if (mark === 'succeeded' || mark === 'partial') {
+    if (isServed(mark)) {
       while ((firstServed.at(-1)?.at ?? 0) > endedAt) firstServed.pop()
       const silence = silenceUntil(sentAt)
       if (silence.sent > 0) pastSilences.push(silence)

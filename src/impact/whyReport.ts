@@ -34,6 +34,8 @@ interface StatusReport {
 /** What the faults have done by the end of the run. */
 export interface ImpactReport {
   readonly kind: ImpactKind
+  /** True if the run without faults ends `stopped` too, and has served no request. `kind` only tells what the faults add. */
+  readonly alreadyDown: boolean
   /** The status at the end of the run. */
   readonly status: StatusReport
   /** Each change of level since the first fault. `at` is in ms. */
@@ -92,6 +94,7 @@ export async function reportImpact(
   const past = describePast(kind, difference)
   return {
     kind,
+    alreadyDown: difference.isAlreadyDown,
     status: { level, says },
     changes: difference.run.levelChanges.map((change) => ({
       at: change.t / US_PER_MS,

@@ -1,5 +1,5 @@
 // Formats the impact of faults and the explanation of a violation for the terminal.
-import { IMPACT_NAMES } from '../../impact/kindNames.ts'
+import { ALREADY_DOWN, IMPACT_NAMES } from '../../impact/kindNames.ts'
 import { LEVEL_NAMES } from '../../impact/status/levelNames.ts'
 import type { ImpactReport } from '../../impact/whyReport.ts'
 import { printComparison } from '../../runs/comparison.ts'
@@ -28,7 +28,7 @@ export const formatFinalStatus = (status: ImpactReport['status'], lang: Language
 
 /** Returns a heading and the lines under it. */
 export function formatImpact(
-  { kind, status, changes, says, next }: ImpactReport,
+  { kind, alreadyDown, status, changes, says, next }: ImpactReport,
   lang: Language,
 ): [string, ...string[]] {
   const lines = [
@@ -38,7 +38,8 @@ export function formatImpact(
     says[lang].slice(status.says[lang].length).trim(),
     next?.link ?? '',
   ].filter((line) => line !== '')
-  return [`${IMPACT_HEADING[lang]} · ${IMPACT_NAMES[kind][lang]}`, ...lines.map(toSafeLine)]
+  const name = alreadyDown ? ALREADY_DOWN : IMPACT_NAMES[kind]
+  return [`${IMPACT_HEADING[lang]} · ${name[lang]}`, ...lines.map(toSafeLine)]
 }
 
 export function formatViolation(violation: ViolationReport, lang: Language): string[] {

@@ -122,3 +122,25 @@ test('lost work is named first, and is never `working`', () => {
   const at = statusesOf({ findLoss, status: () => FINE }, [])
   expect([at(4), at(5)]).toEqual(['working: All is well.', 'degraded: 1 write was lost. All is well.'])
 })
+
+const RECOVERING = say('degraded', 'It will soon be back.', 'Il reviendra bientôt.')
+const HOPEFUL: StatusRules = { status: ({ isRunning }) => (isRunning('service') ? FINE : RECOVERING) }
+
+test.each([10, 3])('a crash at %i s does not improve a system that a setting has stopped', (seconds) => {
+  const at = statusesOf(HOPEFUL, [`crash service at ${seconds}s`], { callTimeout: 150 })
+  expect(at(19)).toBe('stopped: The service is down. The last 20 requests failed.')
+})
+
+test.each(['3s', '600ms'])('a system that was healthy before its crash at %s keeps the rules’ level', (time) => {
+  expect(statusesOf(HOPEFUL, [`crash service at ${time}`])(19)).toBe('degraded: It will soon be back.')
+})
+
+test('a stop from before the first fault ends when a request is served', () => {
+  const status: StatusRules['status'] = ({ t }) => (t < 2 * US_PER_S ? say('stopped', 'Not yet.', 'Pas encore.') : FINE)
+  const at = statusesOf({ status }, ['pause service from 1s to 4s'], { callTimeout: 5000 })
+  expect([at(1.5), at(3), at(5)]).toEqual([
+    'stopped: Not yet.',
+    expect.stringMatching(/^stopped: The service is paused\./),
+    'working: All is well.',
+  ])
+})

@@ -16,7 +16,7 @@ import { describeHarm, describeSlowShare, describeSuccesses } from './effect.ts'
 import { fallbackRuling } from './fallback.ts'
 import type { FaultsInForce } from './faultsInForce.ts'
 import { createFitter, firstSentenceOf } from './fitSentences.ts'
-import { levelOfMarks, refutesWorking, strikeAtRandom } from './levelOfMarks.ts'
+import { type FirstFault, isStillStopped, levelOfMarks, refutesWorking, strikeAtRandom } from './levelOfMarks.ts'
 import { type Baseline, NO_BASELINE, recentRequests } from './recentRequests.ts'
 import type { FullRequestLog } from './requestLog.ts'
 
@@ -34,6 +34,8 @@ interface Moment {
   /** When the latest fault, repair or operator's action took place. Only later requests are counted. */
   readonly since: number
   readonly baseline: Baseline
+  /** Undefined until it has begun, and again once an operator has acted, which may cure a stop. */
+  readonly firstFault: FirstFault | undefined
   /** The status just before. */
   readonly previous: Judged | undefined
 }
@@ -104,22 +106,32 @@ export function createJudge(
     return { ...status, kind, says: fitWords([says, toSentence(loss), effect, mechanism, disk]) }
   }
 
+  /** For when the rules are wrong: names the settings' warning, or else the faults, and counts the requests sent since `from`. */
+  function overrule(present: Present, moment: Moment, from: number): Counted {
+    const cause = warning
+      ? { level: null, says: firstSentenceOf(warning) }
+      : fallbackRuling(present, moment.inForce.lines)
+    // A baseline would absorb the failures that a setting causes.
+    return count(cause, present, { ...moment, since: from, baseline: NO_BASELINE })
+  }
+
   return (moment) => {
-    const { t, inForce, since, previous } = moment
+    const { t, inForce, since, firstFault, previous } = moment
     const present = presentOf(moment, topology)
     if (hasTraffic && hasServers && clients.length > 0 && !clients.some(present.isRunning))
       return write(withoutClients(present, clients), present)
     const ruling = rule(present, inForce.lines)
+    // A fault does not improve a stopped system.
+    if (rules && ruling.level !== 'stopped' && firstFault && isStillStopped(log, firstFault, t))
+      return write({ ...overrule(present, moment, 0), level: 'stopped', countedFrom: 0 }, present)
     const status = ruling.level === 'working' ? ruling : count(ruling, present, moment)
     // Under a setting that cannot work, a backlog or a recovery that no action explains may never end.
     const isDoubtful = warning && (ruling.kind === 'behind' || (ruling.level === 'degraded' && since <= 0))
     if (ruling.level !== 'working' && !isDoubtful) return write(status, present)
     const workingSince = previous?.workingSince ?? t
     const from = Math.max(since, workingSince)
-    if (!refutesWorking(log, from, present, ruling)) return { ...write(status, present), workingSince }
-    // A baseline would absorb the failures that a setting causes.
-    const cause = warning ? { level: null, says: firstSentenceOf(warning) } : fallbackRuling(present, inForce.lines)
-    return { ...write(count(cause, present, { ...moment, since: from, baseline: NO_BASELINE }), present), workingSince }
+    const isRefuted = refutesWorking(log, from, present, ruling)
+    return { ...write(isRefuted ? overrule(present, moment, from) : status, present), workingSince }
   }
 }
 

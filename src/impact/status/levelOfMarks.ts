@@ -3,14 +3,14 @@ import type { Level, Present, Ruling } from '../../pattern-api/status.ts'
 import type { Faults } from '../../sim/interventions/activeFaults.ts'
 import { US_PER_S } from '../../sim/time.ts'
 import { COUNTED, type Ended, PATIENCE_US } from './recentRequests.ts'
-import { countEnded, countSent, type FullRequestLog } from './requestLog.ts'
+import { countEnded, countSent, countServed, type FullRequestLog, isServed } from './requestLog.ts'
 
 /** A stop takes this many failures in a row, or `COUNTED` once a request has been served. */
 const FAILURES_TO_STOP = 10
 /** Fewer requests than this can be most of them by chance. */
 const FEWEST_TO_REFUTE = 5
-
-const isServed = ({ mark }: Ended) => mark === 'succeeded' || mark === 'partial'
+/** A request that was sent this long before a fault has had its chance in the system without it. */
+const WELL_BEFORE_US = 2 * US_PER_S
 
 /** Under such faults, the next request may always get through, and may always be hit. */
 export const strikeAtRandom = ({ drops, fail }: Faults): boolean =>
@@ -18,11 +18,24 @@ export const strikeAtRandom = ({ drops, fail }: Faults): boolean =>
 
 /** For marks that show harm. A few lucky marks prove nothing, so it is never `working`. */
 export function levelOfMarks(ended: readonly Ended[], { t, faults }: Pick<Present, 't' | 'faults'>): Level {
-  const latestServed = ended.findIndex(isServed)
+  const latestServed = ended.findIndex(({ mark }) => isServed(mark))
   const hasStopped = latestServed < 0 ? ended.length >= FAILURES_TO_STOP : latestServed >= COUNTED
   // At a high rate, that many failures are only a moment.
   const isBrief = t - (ended[latestServed]?.endedAt ?? -Infinity) < US_PER_S
   return hasStopped && !isBrief && !strikeAtRandom(faults) ? 'stopped' : 'degraded'
+}
+
+export interface FirstFault {
+  readonly at: number
+  readonly levelBefore: Level | null | undefined
+}
+
+/** True if the system was stopped before its first fault, and has served nothing since. */
+export function isStillStopped(log: FullRequestLog, { at, levelBefore }: FirstFault, t: number): boolean {
+  const served = countServed(log, t)
+  if (levelBefore === 'stopped') return countSent(log, t) > 0 && served === countServed(log, at - 1)
+  // The fault may come before enough requests have failed to show the stop.
+  return served === 0 && countSent(log, at - WELL_BEFORE_US) > 0 && countEnded(log, t) >= FAILURES_TO_STOP
 }
 
 /** True if, of the latest requests sent at `from` or later, several have timed out, or most have failed or stay unanswered. */

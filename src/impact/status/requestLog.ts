@@ -26,6 +26,8 @@ export function countSent({ sentAt }: RequestLog, t: number): number {
   return partitionPoint(sentAt.length, (index) => (sentAt[index] as number) > t)
 }
 
+export const isServed = (mark: Mark | undefined): boolean => mark === 'succeeded' || mark === 'partial'
+
 /** Counts the marks, as they are at `t`, of the requests from index `first` up to but excluding `end`. */
 export function countMarks(log: RequestLog, first: number, end: number, t: number): MarkCounts {
   const counts = noMarks()
@@ -50,11 +52,18 @@ export interface FullRequestLog extends RequestLog {
   readonly kinds: readonly (LocalizedText | null)[]
   /** The indexes of the requests that have ended, in that order. It leaves out those that were refused. */
   readonly endOrder: readonly number[]
+  /** When each request that was served ended, earliest first. */
+  readonly servedAt: readonly number[]
 }
 
 /** Counts the entries of `endOrder` that have ended by `t`. */
 export function countEnded({ endOrder, endedAt }: FullRequestLog, t: number): number {
   return partitionPoint(endOrder.length, (place) => (endedAt[endOrder[place] as number] as number) > t)
+}
+
+/** Counts the requests that have been served by `t`. */
+export function countServed({ servedAt }: FullRequestLog, t: number): number {
+  return partitionPoint(servedAt.length, (index) => (servedAt[index] as number) > t)
 }
 
 export function createRequestLog(rules: Pick<StatusRules, 'markOf' | 'kindOf'> = {}) {
@@ -65,7 +74,7 @@ export function createRequestLog(rules: Pick<StatusRules, 'markOf' | 'kindOf'> =
     marks: [] as Mark[],
     kinds: [] as (LocalizedText | null)[],
   }
-  const log = { ...columns, endOrder: [] as number[] }
+  const log = { ...columns, endOrder: [] as number[], servedAt: [] as number[] }
   return {
     log: log as FullRequestLog,
     /** Recording a request again changes nothing, so part of a trace may be read twice. */
@@ -83,10 +92,12 @@ export function createRequestLog(rules: Pick<StatusRules, 'markOf' | 'kindOf'> =
       log.marks[index] = markOfEnded(request, rules)
       if (kindOf) log.kinds[index] = kindOf(request)
       if (log.marks[index] !== 'refused') log.endOrder.push(index)
+      if (isServed(log.marks[index])) log.servedAt.push(request.completed.t)
     },
     /** Forgets what happened at `t` or later. */
     rewind(t: number): void {
       log.endOrder.length = countEnded(log, t - 1)
+      log.servedAt.length = countServed(log, t - 1)
       const count = countSent(log, t - 1)
       for (const column of Object.values(columns)) column.length = count
       for (let index = 0; index < count; index++) {

@@ -18,6 +18,7 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 import { resolveMentions } from '../../text/mentions.ts'
 import { followFaults } from './faultsInForce.ts'
 import { createJudge, type Folded, type Judged } from './judge.ts'
+import type { FirstFault } from './levelOfMarks.ts'
 import { type Baseline, measureBaseline, NO_BASELINE } from './recentRequests.ts'
 import { createRequestLog, type RequestLog } from './requestLog.ts'
 
@@ -121,6 +122,11 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
     return baseline
   }
 
+  function firstFaultAt(t: number): FirstFault | undefined {
+    if (t < times.firstFault || t >= times.actionAfterFault) return undefined
+    return { at: times.firstFault, levelBefore: changeBefore(times.firstFault)?.level }
+  }
+
   const judgeAt = (t: number, folded: Folded) =>
     judge({
       t,
@@ -129,6 +135,7 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
       inForce: inForceAt(t),
       since: latestOf(times.changes, t),
       baseline: baselineAt(t),
+      firstFault: firstFaultAt(t),
       previous: changeBefore(t),
     })
 
@@ -211,13 +218,16 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
   }
 }
 
-/** When any line begins or ends, when one that is not a request does, and when the first fault begins. */
 function timesOf({ interventions }: Run, pattern: Pattern) {
   const boundaries = boundariesOf(interventions)
+  const firstFault = Math.min(...interventions.filter((line) => isFaultIn(pattern, line)).map(startTime))
+  const byOperator = interventions.filter((line) => categoryOf(line) === 'action' && !isFaultIn(pattern, line))
   return {
+    /** When any line begins or ends, and when one that is not a request does. */
     actions: boundaries.map(({ at }) => at),
     changes: boundaries.filter(({ intervention }) => categoryOf(intervention) !== 'request').map(({ at }) => at),
-    firstFault: Math.min(...interventions.filter((line) => isFaultIn(pattern, line)).map(startTime)),
+    firstFault,
+    actionAfterFault: Math.min(...byOperator.map(startTime).filter((at) => at >= firstFault)),
   }
 }
 
