@@ -32,3 +32,55 @@ test('a skipped record is a failure, which committing after processing prevents'
   expect(impact).toMatchObject({ kind: 'some-failed', status: { level: 'degraded' }, next: { kind: 'setting' } })
   expect(impact?.says.en).toMatch(/skipped 1 record.*“After processing”/)
 })
+
+test.each(['crash n2 at 3s', 'crash n2 at 12s', 'drop 10% on * from 3s', 'drop 10% on * from 12s'])(
+  'a cluster that its latency has stopped is already down under “%s”',
+  { tags: 'long' },
+  async (line) => {
+    const impact = await reportImpact(...(await runOf('leader-election', [line], 20, { latency: 400 })))
+    expect(impact).toMatchObject({ alreadyDown: true, kind: 'unnoticed', status: { level: 'stopped' } })
+    expect(impact?.status.says.en).toMatch(/^A round trip between servers takes about 802\sms/)
+  },
+)
+
+test('a healthy run without requests is not already down', async () => {
+  const impact = await reportImpact(...(await runOf('retry', ['crash service at 1s'], 4, { requestRate: 0 })))
+  expect(impact).toMatchObject({ alreadyDown: false, status: { level: 'stopped' } })
+})
+
+test('a breaker that an operator closes again is no longer held to its stop', async () => {
+  const lines = [
+    'do breaker forceOpen at 1s',
+    'ask client request at 2s',
+    'skew client +1s at 3s',
+    'do breaker reset at 4s',
+  ]
+  const impact = await reportImpact(...(await runOf('circuit-breaker', lines, 6, { requestRate: 0 })))
+  expect(impact?.status.level).toBe('working')
+})
+
+test('a message that is hidden for a dead worker is waiting', async () => {
+  const lines = ['ask producer send at 2s', ...['c1', 'c2', 'c3'].map((worker) => `crash ${worker} at 1s`)]
+  const impact = await reportImpact(...(await runOf('message-queue', lines, 4, { requestRate: 0 })))
+  expect(impact?.status.says.en).toMatch(/nothing is processed\. 1 message is waiting\.$/)
+})
+
+test.each<Settings>([{ durable: 'none' }, { persistence: false }])(
+  'a broker that restarts with %o has forgotten its subscribers',
+  async (settings) => {
+    const lines = ['crash broker at 3s', 'restart broker at 4s']
+    const impact = await reportImpact(
+      ...(await runOf('publish-subscribe', lines, 30, { ...settings, keepAlive: 60_000 })),
+    )
+    expect(impact?.status.says.en).toMatch(
+      /^The broker has forgotten all 3 subscriptions, so no subscriber gets anything\./,
+    )
+    expect(impact?.changes.map(({ level }) => level)).toEqual(['stopped', 'degraded'])
+    expect(impact?.says.en).not.toContain('is back')
+  },
+)
+
+test('a broker keeps nothing for a subscriber that crashed before it subscribed', async () => {
+  const impact = await reportImpact(...(await runOf('publish-subscribe', ['crash sub1 at 1ms'], 5)))
+  expect(impact?.status.says.en).toBe('Subscriber 1 is down. Without a subscription, the broker keeps no copy.')
+})

@@ -30,17 +30,21 @@ function survey(present: Present<Activity, QueueTrace>, settings: QueueSettings)
   const missing = all.filter((worker) => !active.includes(worker))
   const out = missing.length > 0 ? describeMissing(present, missing, all.length, WORKERS) : undefined
   const strain = findStrain(present, ['queue', ...all])
+  const { waiting, handedOut } = present.folded.queue
+  const hidden = Object.values(handedOut).filter((worker) => missing.includes(worker)).length
   return {
     ...present,
     settings,
     active,
     missing,
+    /** The number of messages that the queue hides, because a missing worker has taken them. */
+    hidden,
     /** A worker whose polls still arrive takes messages, although it never receives them. */
     deaf: missing.find((worker) => present.canSend(worker, 'queue')),
     out,
     strain,
     cause: strain ? describeStrain(strain, out) : out,
-    waiting: describeWaiting(present.folded.queue.waiting.length),
+    waiting: describeWaiting(waiting.length + hidden),
   }
 }
 
@@ -150,7 +154,7 @@ function findOverload(now: Now): Ruling | undefined {
 
 /** The reasons why a delivery is not acknowledged in time. */
 function findMissingAck(now: Now): Ruling | undefined {
-  const { settings, faults, folded, active, missing, deaf, out } = now
+  const { settings, faults, active, missing, hidden, deaf, out } = now
   const lease = formatMs(settings.visibilityTimeout)
   if (deaf)
     return say(
@@ -158,7 +162,7 @@ function findMissingAck(now: Now): Ruling | undefined {
       `@${deaf} still polls, but the messages that @queue sends it never arrive. ${settings.acknowledge ? `Each stays hidden for ${lease.en}` : 'They are lost'}.`,
       `@${deaf} interroge toujours @queue, mais les messages qu’elle lui envoie se perdent. ${settings.acknowledge ? `Chacun reste masqué pendant ${lease.fr}` : 'Ils sont perdus'}.`,
     )
-  if (out && missing.some((worker) => Object.values(folded.queue.handedOut).includes(worker))) {
+  if (out && hidden > 0) {
     const [en, fr] =
       missing.length > 1
         ? ['Any message that they took stays hidden', 'Tout message qu’ils ont pris reste masqué']

@@ -15,6 +15,7 @@ import { counted, toSentence } from '../../../text/sentences.ts'
 import { receiverOf } from '../claims/deliveries.ts'
 import type { PubSubSettings } from '../parameters.ts'
 import { fatesOf, type History, historyFold, hubOf } from '../picture/fates.ts'
+import { sessionFields } from '../protocol/broker.ts'
 import { isClean, publisherFields } from '../protocol/clientHandlers.ts'
 import type { PubSubTrace } from '../protocol/trace.ts'
 import { directCallStatus } from './directCallStatus.ts'
@@ -79,6 +80,7 @@ export function statusRules(settings: PubSubSettings, variant: string): StatusRu
 
 const messages = (count: number) => counted(count, ['# message', '# messages'], ['# message', '# messages'])
 const backlogOf = ({ folded }: Now, id: string) => receiverOf(folded.deliveries, id).backlog
+const hasSession = ({ nodes, broker }: Now, id: string) => sessionFields.of(nodes[broker])[id] !== null
 const isConnected = ({ nodes }: Now, id: string) => nodes[id]?.state === 'connected'
 
 function findLoss(present: Present<History, PubSubTrace>, settings: PubSubSettings, variant: string) {
@@ -134,10 +136,13 @@ function findLeak({ settings }: Pick<Now, 'settings'>, id: string): LocalizedTex
   return settings.qos === '0' || settings.subscribedQos === '0' ? { en: 'With QoS 0', fr: 'En QoS 0' } : undefined
 }
 
+const NO_SUBSCRIPTION = { en: 'Without a subscription', fr: 'Faute d’abonnement' }
+
 /** The status when `cause` keeps these subscribers from getting their messages. */
 function explainCopies(now: Now, ids: readonly string[], cause: LocalizedText): Ruling {
   const { broker } = now
-  const leak = ids.map((id) => findLeak(now, id)).find(Boolean)
+  const isSubscribed = (id: string) => receiverOf(now.folded.deliveries, id).isSubscribed && hasSession(now, id)
+  const leak = ids.map((id) => findLeak(now, id)).find(Boolean) ?? (!ids.every(isSubscribed) && NO_SUBSCRIPTION)
   if (leak)
     return say(
       'partly-down',
@@ -182,19 +187,40 @@ function findReconnection(now: Now): Ruling | undefined {
   )
 }
 
-/** A subscriber that never heard of the loss of its session does not subscribe again. */
-function findForgotten({ settings, broker, subscribers, nodes, folded }: Now): Ruling | undefined {
-  const forgotten = subscribers.find((id) => {
-    const { owed, backlog, newest } = receiverOf(folded.deliveries, id)
-    const latest = owed.get(folded.handedOver - 1)
-    return latest && latest.t > (nodes[id]?.since ?? 0) && backlog === 0 && newest < folded.handedOver - 1
-  })
-  if (!forgotten || settings.persistence || findLeak({ settings }, forgotten)) return undefined
-  return say(
-    'partly-down',
-    `@${forgotten} is connected, but gets nothing. Without persistence, @${broker} has forgotten its subscription.`,
-    `@${forgotten} a une connexion, mais ne reçoit rien. Faute de persistance, @${broker} a oublié son abonnement.`,
-  )
+/** A subscriber that still trusts its connection does not subscribe again. */
+function findForgotten(now: Now): Ruling | undefined {
+  const { settings, broker, subscribers } = now
+  const [first, ...others] = subscribers.filter((id) => isForgotten(now, id))
+  if (!first) return undefined
+  const count = others.length + 1
+  const [en, fr] =
+    count === 1
+      ? [`the subscription of @${first}, which gets nothing`, `l’abonnement de @${first}, qui ne reçoit rien`]
+      : count === subscribers.length
+        ? [
+            `all ${count} subscriptions, so no subscriber gets anything`,
+            `les ${count} abonnements, donc aucun abonné ne reçoit rien`,
+          ]
+        : [
+            `${count} subscriptions, so those subscribers get nothing`,
+            `${count} abonnements, donc ces abonnés ne reçoivent rien`,
+          ]
+  const status = say('partly-down', `@${broker} has forgotten ${en}.`, `@${broker} a oublié ${fr}.`)
+  if (isClean(first, settings)) return { ...status, mechanism: CLEAN_SESSION }
+  return settings.persistence ? status : { ...status, mechanism: NO_PERSISTENCE }
+}
+
+const CLEAN_SESSION = { en: 'A clean session is not kept.', fr: 'Une session temporaire n’est pas conservée.' }
+const NO_PERSISTENCE = { en: 'Persistence is off.', fr: 'La persistance est désactivée.' }
+
+function isForgotten(now: Now, id: string): boolean {
+  const { settings, nodes, folded } = now
+  if (!hasSession(now, id)) return true
+  // If the CONNACK that reported the loss never arrived, there is a new session, without a subscription.
+  if (settings.persistence || findLeak({ settings }, id)) return false
+  const { owed, backlog, newest } = receiverOf(folded.deliveries, id)
+  const latest = owed.get(folded.handedOver - 1)
+  return latest !== undefined && latest.t > (nodes[id]?.since ?? 0) && backlog === 0 && newest < folded.handedOver - 1
 }
 
 function findDelay(now: Now): Ruling | undefined {
