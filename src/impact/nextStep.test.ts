@@ -139,7 +139,7 @@ test('a safeguard is offered for a mere delay, and a protection that is off at 0
 }, async () => {
   const lines = ['crash s3 at 2s', 'restart s3 at 4s', 'cut s1->s3 from 4s to 6s']
   const deposed = await stepAfter('consensus', lines, 12_000, { nodes: 3, preVote: false })
-  expect(deposed.step?.says.en).toBe('If you turn on “Pre-Vote”, the same faults do no harm.')
+  expect(deposed.step?.says.en).toBe('If you turn on “Pre-Vote”, we measure no harm from the same faults.')
   const settings = { servers: 1, requestRate: 10 }
   const ejected = await stepAfter('load-balancing', ['delay +300ms on balancer--s1 from 3s'], 20_000, settings)
   expect(ejected.step?.says.en).toBe('If you set “Panic threshold” to 50%, the same fault only causes a delay.')

@@ -89,8 +89,8 @@ function describeBetterSetting({ parameter, value, gain }: BetterSetting, faultC
   const gains: Record<BetterSetting['gain'], LocalizedText> = {
     noHarm: counted(
       faultCount,
-      ['the same fault does no harm', 'the same faults do no harm'],
-      ['la même panne reste sans conséquence', 'les mêmes pannes restent sans conséquence'],
+      ['we measure no harm from the same fault', 'we measure no harm from the same faults'],
+      ['aucune gêne n’est mesurée avec la même panne', 'aucune gêne n’est mesurée avec les mêmes pannes'],
     ),
     onlyDelay: counted(
       faultCount,

@@ -190,6 +190,11 @@ export interface Claim<S extends Settings = Settings> {
   explain?(violation: Violation<S>): Account
   /** The ids of the pattern's `remedies` that are real remedies for this claim even where they do not guarantee it. */
   readonly candidates?: readonly string[]
+  /**
+   * For a candidate that leaves the claim untested, because a fault lasts. Returns a clause on how the work that `evidence`
+   * shows to be blocked finishes in `trace`, if it does.
+   */
+  describeUnblocking?(evidence: readonly TraceEvent[], trace: readonly TraceEvent[]): LocalizedText | undefined
   /** A fixed sentence, for a violation that has no account. It must be true of every violation. */
   readonly failure?: LocalizedText
   /**

@@ -16,6 +16,8 @@ import { type Comparison, twinOf } from '../comparison.ts'
 import { describeSetting, describeVariant, joinTitles } from './texts.ts'
 
 export interface Change {
+  /** Set if it is one of the claim's `candidates`. */
+  readonly isCandidate?: boolean | undefined
   readonly title: LocalizedText
   /** Empty for a change that the pattern's `remedies` do not describe. */
   readonly costs: readonly LocalizedText[]
@@ -42,10 +44,10 @@ export function listChanges(run: Run, pattern: Pattern, claim: Claim): Change[] 
 
   const remedies = (pattern.remedies ?? [])
     .filter(({ offeredIn }) => offeredIn?.includes(run.variant) ?? true)
-    .map((remedy) => ({ ...changeOf(remedy, run, pattern), id: remedy.id }))
+    .map((remedy) => ({ ...changeOf(remedy, run, pattern), isCandidate: claim.candidates?.includes(remedy.id) }))
     .filter(isValid)
   const singles = [...remedies, ...singleChanges(run, pattern).filter(isValid)]
-  const candidates: Change[] = remedies.filter((change) => claim.candidates?.includes(change.id) || isAssumed(change))
+  const candidates: Change[] = remedies.filter((change) => change.isCandidate || isAssumed(change))
   // A safeguard that guarantees nothing under these faults could only help by luck.
   const guaranteesAnotherClaim = ({ comparison }: Change) =>
     pattern.claims.some(

@@ -144,3 +144,23 @@ test('an operator’s action is blamed only if the run without it has no violati
   const hotKey = explainSpec(sharding, claimOf(sharding, 'requests-succeed'), situationSpec(sharding, 'hot-key'))
   expect(hotKey.faults).toEqual([])
 })
+
+describe('a candidate that leaves its claim untested', async () => {
+  const commit = (await loadPattern('two-phase-commit')) as Pattern
+  const explainBlocking = (...interventions: string[]) =>
+    explainSpec(commit, claimOf(commit, 'decides'), { interventions, untilMs: 10_000 })
+
+  test('is offered if the blocked work finishes, without saying that the claim holds', () => {
+    const { remedies, changes } = explainBlocking(
+      'cut coordinator->p2 from 810ms to 1500ms',
+      'crash coordinator at 850ms',
+    )
+    expect(changes).toEqual([{ cooperativeTermination: true }])
+    expect(remedies[0]?.gain.en).toMatch(/^In this run, Bank B learns the decision from Bank A at 1\.240\ss\.$/)
+    expect(remedies[0]?.guaranteed).toBe(false)
+  })
+
+  test('is not offered if every bank stays in doubt', () => {
+    expect(explainBlocking('crash coordinator at 800ms').changes).toEqual([])
+  })
+})

@@ -25,6 +25,8 @@ interface Trial {
   readonly isReduced: boolean
   /** False if the change leaves nothing that could violate the claim. */
   readonly isTested: boolean
+  /** How the blocked work finishes, if that is all that the run shows. */
+  readonly unblocking: LocalizedText | undefined
 }
 
 const SUCCESSES: Measure = {
@@ -68,12 +70,13 @@ function inTestedRun({ isReduced }: Trial, { en, fr }: LocalizedText): Localized
 }
 
 export function describeGain({ improves }: Change, { title }: Claim, trial: Trial): LocalizedText {
+  if (trial.unblocking) return inTestedRun(trial, trial.unblocking)
   const own = improves.flatMap((measure) => describeShift(measure, trial, 'better') ?? [])
   const shifts = own.length > 0 ? own : [describeShift(SUCCESSES, trial, 'better')]
   const { en, fr } = quote(title)
   const verdict = trial.isTested
     ? { en: `${en} then holds`, fr: `la propriété ${fr} est alors respectée` }
-    : { en: `nothing then puts ${en} at risk`, fr: `plus rien ne menace alors la propriété ${fr}` }
+    : { en: `${en} is then not violated`, fr: `la propriété ${fr} n’est alors pas violée` }
   if (!shifts.some(Boolean)) return inTestedRun(trial, verdict)
   const figures = joinPhrases(shifts)
   return inTestedRun(trial, { en: `${figures.en}, and ${verdict.en}`, fr: `${figures.fr}, et ${verdict.fr}` })

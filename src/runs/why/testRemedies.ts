@@ -84,7 +84,8 @@ function createTester({ run, reduced }: Runs, pattern: Pattern, claim: Claim, { 
     const alone = replay(changed(reduced))
     if (!alone || alone.verdict.verdict === 'violated') return null
     // A guarantee counts even if nothing tests the claim any more: a write that is never acknowledged cannot be lost.
-    if (!isGuaranteedIn(reduced) && !isTestedAndHolds(alone)) return null
+    const isProven = isGuaranteedIn(reduced) || isTestedAndHolds(alone)
+    if (!isProven && !(change.isCandidate && claim.describeUnblocking)) return null
     // The other faults may strike a node that the change removes.
     const whole = reduced === run ? alone : replay(withValidInterventions(changed(run), pattern))
     if (!whole) return null
@@ -95,11 +96,14 @@ function createTester({ run, reduced }: Runs, pattern: Pattern, claim: Claim, { 
     if (!originals.has(base)) originals.set(base, replay(base, { goesOn: true }))
     const before = originals.get(base)
     if (!before) return null
+    const unblocking = isProven ? undefined : claim.describeUnblocking?.(evidenceIn(before), after.trace)
+    if (!isProven && !unblocking) return null
     const trial = {
       before: figuresOf(base, before),
       after: figuresOf(changed(base), after),
       isReduced: base !== run,
       isTested: isTestedAndHolds(after) || isTestedAndHolds(alone),
+      unblocking,
     }
     const verdicts = {
       guaranteed: isGuaranteedIn(run),
@@ -131,6 +135,8 @@ function isTestedAndHolds({ trace, verdict: { id, verdict, untested, undecided }
   const lastFault = trace.findLast(({ type }) => type.startsWith('intervention') || type === 'node.restarted')
   return isMetSince(trace, id, lastFault?.t ?? 0)
 }
+
+const evidenceIn = ({ trace, verdict }: Replayed) => (verdict.evidence ?? []).flatMap((id) => trace[id] ?? [])
 
 const violatedIn = ({ verdicts }: Replayed) =>
   verdicts.flatMap(({ id, verdict }) => (verdict === 'violated' ? [id] : []))

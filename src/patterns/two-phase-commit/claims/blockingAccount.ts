@@ -2,10 +2,12 @@
 
 import { required } from '../../../pattern-parts/accounts/events.ts'
 import { lossMilestone, type Milestone, overdueTimelineOf } from '../../../pattern-parts/accounts/timeline.ts'
-import type { DiskWritten, MessageSent } from '../../../sim/trace.ts'
+import type { DiskWritten, MessageSent, TraceEvent } from '../../../sim/trace.ts'
 import type { Account } from '../../../sim/violation.ts'
+import { formatInstant } from '../../../text/axisTime.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { inBoth } from '../../../text/sentences.ts'
 import { COORDINATOR, isDecision } from '../protocol/messages.ts'
 import { participantRecords } from '../protocol/participant.ts'
 import type { TwoPhaseTrace } from '../protocol/trace.ts'
@@ -66,6 +68,23 @@ export function explainBlocking(violation: TwoPhaseViolation): Account {
       label: { en: `in doubt about t${tx}`, fr: `incertaine sur t${tx}` },
     }),
     limit: isDown(node) ? BANK_DOWN : isDown(COORDINATOR) ? COORDINATOR_DOWN : undefined,
+  }
+}
+
+export function describeLearntDecision(
+  [prepared]: readonly TraceEvent<TwoPhaseTrace>[],
+  trace: readonly TraceEvent<TwoPhaseTrace>[],
+): LocalizedText | undefined {
+  if (prepared?.type !== 'disk.written') return undefined
+  const { tx } = required(participantRecords.writtenBy(prepared))
+  const decision = trace
+    .filter((event) => event.type === 'message.delivered')
+    .find(({ to, message }) => to === prepared.node && isDecision(message) && message.tx === tx)
+  if (!decision) return undefined
+  const { en, fr } = inBoth((lang) => formatInstant(decision.t, lang))
+  return {
+    en: `@${decision.to} learns the decision from @${decision.from} at ${en}`,
+    fr: `@${decision.to} apprend la décision auprès de @${decision.from} à ${fr}`,
   }
 }
 

@@ -2,7 +2,7 @@ import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy } from '../../../sim/claim.t
 import type { TwoPhaseSettings } from '../parameters.ts'
 import { isAccount } from '../protocol/accounts.ts'
 import { explainDisagreement } from './accounts.ts'
-import { explainBlocking } from './blockingAccount.ts'
+import { describeLearntDecision, explainBlocking } from './blockingAccount.ts'
 import { atomicOnceTested, moneyConserved } from './safety.ts'
 import { allRestartInTime, terminates } from './termination.ts'
 import { explainWrongTotal } from './totalAccount.ts'
@@ -66,6 +66,7 @@ export const claims: readonly Claim<TwoPhaseSettings>[] = [
     },
     explain: explainBlocking,
     candidates: ['cooperativeTermination'],
+    describeUnblocking: describeLearntDecision,
     counterexample: 'blocked-for-good',
     promised: (settings, _, interventions) => settings.decisionTimeout > 0 && allRestartInTime(interventions),
     monitor: terminates,
