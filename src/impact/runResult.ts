@@ -1,5 +1,5 @@
 // Lists how the result of a run differs from that of the run before a change, each difference as a clause. Times are in µs.
-import type { Level } from '../pattern-api/status.ts'
+import { isServing, type Level, type Status } from '../pattern-api/status.ts'
 import { quote } from '../runs/why/texts.ts'
 import type { Claim } from '../sim/claim.ts'
 import type { Intervention } from '../sim/intervention.ts'
@@ -19,18 +19,18 @@ export interface Result {
   readonly violated: readonly Claim[]
   /** It leaves out the claims that the run has not tested, and those that its variant does not make. */
   readonly held: readonly Claim[]
-  readonly level: Level | null
-  /** True if only the work that it has lost may keep it from being `working`. */
-  readonly isServing: boolean
+  readonly status: Status
   readonly changes: readonly StatusChange[]
   readonly requests: RequestSummary
 }
 
-interface Difference {
+export interface Difference {
   readonly kind: 'harm' | 'gain' | 'claimKept'
   readonly clause: LocalizedText
-  /** The id of the violated claim that it names. */
-  readonly claim?: string
+  /** The violated claim that it names. */
+  readonly claim?: Claim
+  /** Set if the clause only compares the statuses at the end, or the time spent at each level. */
+  readonly compares?: 'statuses' | 'times'
 }
 
 type Comparison = (before: Result, after: Result) => Difference | undefined
@@ -52,21 +52,12 @@ export function listDifferences(before: Result, after: Result): Difference[] {
   return differences.length > 0 ? differences : [compareTroubledTimes(before, after) ?? []].flat()
 }
 
-/** A clause on what two runs without a difference have in common, if `after` violates no claim. */
-export function describeCommonEnding(before: Result, after: Result): LocalizedText | undefined {
-  if (after.level && after.level === before.level) {
-    const { en, fr } = LEVEL_WORDS[after.level]
-    return { en: `the system ends up ${en}`, fr: `le système finit ${fr}` }
-  }
-  return before.violated.length === 0 ? { en: 'no claim is violated', fr: 'aucune propriété n’est violée' } : undefined
-}
-
 function findNewViolation(before: Result, after: Result): Difference | undefined {
   const claim = after.violated.find((violated) => !before.violated.includes(violated))
   if (!claim) return undefined
   const { en, fr } = quote(claim.title)
   const clause = { en: `the claim ${en} is violated`, fr: `la propriété ${fr} est violée` }
-  return { clause, kind: 'harm', claim: claim.id }
+  return { clause, kind: 'harm', claim }
 }
 
 /** A further fault is no cure: it only suspends a liveness claim, or shifts the timing that a violation needs. */
@@ -131,31 +122,34 @@ const LEVEL_WORDS: Readonly<Record<Level, LocalizedText>> = {
   stopped: { en: 'stopped', fr: 'à l’arrêt' },
 }
 
-function compareLevels(before: Result, after: Result): Difference | undefined {
+function compareLevels({ status: before }: Result, { status: after, t }: Result): Difference | undefined {
   if (!before.level || !after.level || before.level === after.level) return undefined
-  const [was, is] = [LEVEL_WORDS[before.level], LEVEL_WORDS[after.level]]
+  const [was, is, time] = [LEVEL_WORDS[before.level], LEVEL_WORDS[after.level], formatDuration(t)]
   const levels = Object.keys(LEVEL_WORDS)
   return {
     kind: levels.indexOf(after.level) > levels.indexOf(before.level) ? 'harm' : 'gain',
+    compares: 'statuses',
     clause: {
-      en: `the system ends up ${is.en} instead of ${was.en}`,
-      fr: `le système finit ${is.fr} au lieu d’être ${was.fr}`,
+      en: `the system is ${is.en} instead of ${was.en} at ${time.en}`,
+      fr: `le système est ${is.fr} à ${time.fr}, au lieu d’être ${was.fr}`,
     },
   }
 }
 
 /** Lost work leaves both runs `degraded` for good, although only one of them may be back to normal. */
-function compareRecoveries(before: Result, after: Result): Difference | undefined {
-  if (before.level !== 'degraded' || after.level !== 'degraded' || before.isServing === after.isServing)
+function compareRecoveries({ status: before }: Result, { status: after, t }: Result): Difference | undefined {
+  if (before.level !== 'degraded' || after.level !== 'degraded' || isServing(before) === isServing(after))
     return undefined
-  const [kind, en, fr] = after.isServing
+  const [kind, en, fr] = isServing(after)
     ? (['gain', 'is back to normal', 'est revenu à la normale'] as const)
     : (['harm', 'is not back to normal', 'n’est pas revenu à la normale'] as const)
+  const time = formatDuration(t)
   return {
     kind,
+    compares: 'statuses',
     clause: {
-      en: `the system ${en} at the end, unlike before`,
-      fr: `le système ${fr} à la fin, à la différence de l’exécution d’origine`,
+      en: `the system ${en} at ${time.en}, unlike before`,
+      fr: `le système ${fr} à ${time.fr}, à la différence de l’exécution d’origine`,
     },
   }
 }
@@ -189,7 +183,7 @@ function compareTroubledTimes(before: Result, after: Result): Difference | undef
   const [was, is] = [troubledTimeOf(before), troubledTimeOf(after)]
   if (Math.max(was, is) <= slowAfter(Math.min(was, is)) + TROUBLE_MARGIN_US) return undefined
   const subject = { en: 'the system is degraded or stopped for', fr: 'le système est dégradé ou à l’arrêt pendant' }
-  return describeDurations(subject, was, is)
+  return { ...describeDurations(subject, was, is), compares: 'times' }
 }
 
 function troubledTimeOf({ changes, t }: Result): number {

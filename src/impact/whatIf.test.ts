@@ -30,7 +30,10 @@ async function tryWhatIf(path: string, step: number, { fault, invalid = [], para
   const interventions = [...story.interventions.filter((line) => !dropped.includes(printIntervention(line))), ...added]
   const run = { ...twinOf(story, { ...change, parameters }, pattern), interventions }
   expect([added.length, checkRun(run, pattern)]).toEqual([fault ? 1 : 0, []])
-  return describeWhatIf(story, run, pattern)
+  const outcome = describeWhatIf(story, run, pattern)
+  // The page extends the run, and asks again.
+  expect(describeWhatIf(story, { ...run, until: outcome.until }, pattern)).toEqual(outcome)
+  return { ...outcome, isExtended: outcome.until > story.until }
 }
 
 const REPLICATION = 'leader-follower/saved-but-not-everywhere'
@@ -55,7 +58,7 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
     REPLICATION,
     4,
     { parameters: { rewind: false } },
-    'With your change, the system is not back to normal at the end, unlike before.',
+    'Server A has writes that the new leader never received, and cannot follow it without truncating its log. 3 acknowledged writes were lost.',
   ],
   [
     'a safeguard that the run never needs',
@@ -69,7 +72,7 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
     'cap/answer-or-be-right',
     4,
     { variant: 'ap' },
-    'With your change, the claim “Consistency (linearizability)” is violated, but the claim “Availability” is no longer violated.',
+    'Brest paid out €100 on a balance of €100, although the transactions already confirmed had left €0. The claim “Availability” is no longer violated.',
   ],
   [
     'a latency',
@@ -108,18 +111,25 @@ test('the sentence names the story’s lines that could not go with the fault', 
     fault: 'crash leader at 1170ms',
     invalid: ['crash leader at 1.19s'],
   })
-  expect(says.en).toMatch(/our change, which cancels the story’s crash and restart of Server A, /)
-  expect(says.fr).toMatch(/modification, qui annule le crash et le redémarrage du serveur A que prévoyait l’histoire, /)
+  expect(says.en).toMatch(/\. Your change cancels the story’s crash and restart of Server A\.$/)
+  expect(says.fr).toMatch(/modification annule le crash et le redémarrage du serveur A que prévoyait l’histoire\.$/)
+})
+
+test('the answer waits for the election that outlasts the story', async () => {
+  const outcome = await tryWhatIf('consensus/how-raft-works', 10, { fault: 'crash s2 at 1140ms' })
+  expect(outcome).toMatchObject({ isExtended: true, tellsStatus: true })
+  expect(outcome.says.en).toMatch(/^s\d is the new leader, with 3 of 5 servers\./)
+  expect(outcome.says.fr).toMatch(/^s\d est le nouveau leader/)
 })
 
 test('a lasting fault suspends a liveness claim, and is not said to have cured it', async () => {
   const { says } = await tryWhatIf('paxos/dueling-proposers', 3, { fault: 'delay +400ms on learner->* from 298ms' })
-  expect(says.en).toBe('Your change causes no new violation.')
+  expect(says.en).toMatch(/^2 proposers are competing\.[^.]+\.$/)
 })
 
 test('only a violation that the sentence names can be explained', async () => {
   const unsafe = await tryWhatIf('idempotence/ask-again', 5, { parameters: { key: false } })
-  expect(unsafe.says.fr).toMatch(/^Avec votre modification, la propriété «.+» est violée\.$/)
+  expect(unsafe.says.fr).toMatch(/^Le service a effectué deux fois le même dépôt/)
   expect(unsafe.claim).toBeDefined()
   expect((await tryWhatIf(REPLICATION, 4, { parameters: { readFromLeader: false } })).claim).toBeUndefined()
 })

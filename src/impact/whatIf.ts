@@ -1,186 +1,162 @@
-// Says in one sentence what a “what if?” or a setting has changed, by simulating the run with and without it up to the same
-// instant. Times are in µs.
-
+// Says what a “what if?” or a setting has changed, by simulating the run with and without it up to the same instant.
+// Times are in µs.
 import type { Pattern } from '../pattern-api/definePattern.ts'
-import { isFaultIn } from '../pattern-api/faultActions.ts'
-import { resolveSettings } from '../pattern-api/settings.ts'
-import { isServing } from '../pattern-api/status.ts'
+import type { Status } from '../pattern-api/status.ts'
+import { UNTIL_MAX_US } from '../runs/checkRun.ts'
+import { fullTrace } from '../runs/fullTrace.ts'
+import { accountIn } from '../runs/why/account.ts'
 import { quote } from '../runs/why/texts.ts'
-import { type Intervention, startTime } from '../sim/intervention.ts'
-import { categoryOf } from '../sim/interventionCategory.ts'
-import { printIntervention } from '../sim/interventions/syntax/print.ts'
+import { startTime } from '../sim/intervention.ts'
 import type { Run } from '../sim/run.ts'
+import { US_PER_MS, US_PER_S } from '../sim/time.ts'
+import { formatDuration } from '../text/durations.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
-import { resolveMentions } from '../text/mentions.ts'
-import { counted, inBoth, joinPhrases, toSentence } from '../text/sentences.ts'
+import { joinSentences, toSentence } from '../text/sentences.ts'
+import { countLines, findCancelledLines, nameStoryLines } from './cancelledLines.ts'
 import { faultsUntil } from './faults.ts'
 import { createObserver } from './observer.ts'
 import { summarizeRequests } from './requestSummary.ts'
-import { describeCommonEnding, listDifferences, type Result } from './runResult.ts'
+import { type Difference, listDifferences, type Result } from './runResult.ts'
 import { haveSameMessages } from './sameMessages.ts'
 
 export interface WhatIfOutcome {
   readonly says: LocalizedText
-  /** The id of the violated claim that it names, if there is one. */
+  /** The instant that it describes. The page extends the run up to there. */
+  readonly until: number
+  /** The id of the violated claim that it tells of, if there is one. */
   readonly claim?: string | undefined
-  /** Set if the change alters no message. */
+  /** Set if it includes the sentence of the status. */
+  readonly tellsStatus?: true
+  /** Set if a setting alters no message. */
   readonly isIdle?: true
 }
 
-const NO_EFFECT: LocalizedText = {
-  en: 'alters no message and no response in this run',
-  fr: 'ne change aucun message ni aucune réponse dans cette exécution',
-}
+type Answer = Omit<WhatIfOutcome, 'until'>
 
-const NO_NEW_VIOLATION: LocalizedText = { en: 'causes no new violation', fr: 'ne provoque aucune nouvelle violation' }
+const YOUR_CHANGE: LocalizedText = { en: 'your change', fr: 'votre modification' }
+
+const SAME_MESSAGES: LocalizedText = {
+  en: 'Your change alters no message and no response in this run.',
+  fr: 'Votre modification ne change aucun message ni aucune réponse dans cette exécution.',
+}
 
 const OTHER_REQUESTS: LocalizedText = {
   en: 'This variant does not take the story’s requests, so the two runs cannot be compared.',
-  fr: 'Cette variante n’accepte pas les requêtes de l’histoire : les deux exécutions ne sont donc pas comparables.',
+  fr: 'Cette variante n’accepte pas les requêtes de l’histoire : les deux exécutions ne sont donc pas comparables.',
 }
 
-/** These stand beside a setting, so they need not name it. */
-const IDLE_SETTING: LocalizedText = { en: 'No effect in this run.', fr: 'Aucun effet dans cette exécution.' }
-const SUBTLE_SETTING: LocalizedText = {
-  en: 'The run changes, with no clear effect on its requests or its claims.',
-  fr: 'L’exécution change, sans effet net sur ses requêtes ni sur ses propriétés.',
+const RUN_CHANGES: LocalizedText = { en: 'The run changes.', fr: 'L’exécution change.' }
+
+/** `run` is an edited version of `story`, and may be longer. */
+export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOutcome {
+  const until = findSettledEnd(story, run, pattern)
+  const after = play({ ...run, until }, pattern)
+  const before = play({ ...story, until: after.t }, pattern)
+  if (run.variant !== story.variant && before.takesRequests && !after.takesRequests)
+    return { says: OTHER_REQUESTS, until: run.until }
+  const answer = tellWhatHappened(before, after, pattern)
+  const cancelled = findCancelledLines(story, run)
+  if (cancelled.length === 0) return { ...answer, until }
+  const { en, fr } = nameStoryLines(cancelled, story, pattern)
+  const note = { en: `Your change cancels ${en}.`, fr: `Votre modification annule ${fr}.` }
+  return { ...answer, until, says: joinSentences([answer.says, note]) }
 }
 
-/**
- * `run` is an edited version of `story`, and may be longer. Outside a story, `setting` names the edit: "100 ms instead of
- * 800 ms".
- */
-export function describeWhatIf(story: Run, run: Run, pattern: Pattern, setting?: LocalizedText): WhatIfOutcome {
+/** It stands beside the setting and the status, so it is short. `setting` names the edit: "100 ms instead of 800 ms". */
+export function describeNewSetting(original: Run, run: Run, pattern: Pattern, setting: LocalizedText): WhatIfOutcome {
   const after = play(run, pattern)
-  const original = { ...story, until: after.t }
-  const before = play(original, pattern)
-  if (run.variant !== story.variant && before.takesRequests && !after.takesRequests) return { says: OTHER_REQUESTS }
+  const before = play({ ...original, until: after.t }, pattern)
+  const { until } = run
+  const [main, other] = pickDifferences(before, after)
+  if (!main) {
+    if (!haveSameMessages(before.run, run, pattern)) return { says: RUN_CHANGES, until }
+    const { en, fr } = formatDuration(after.t)
+    const says = { en: `No message changes up to ${en}.`, fr: `Aucun message ne change jusqu’à ${fr}.` }
+    return { says, until, isIdle: true }
+  }
+  const cancelled = findCancelledLines(original, run)
+  const { en, fr } = countLines(cancelled, pattern)
+  const cancelling = { en: `${setting.en}, which cancels ${en}`, fr: `${setting.fr}, ce qui annule ${fr}` }
+  return { says: withChange(cancelled.length > 0 ? cancelling : setting, main, other), until }
+}
 
-  const change = describeChange(original, run, pattern, setting)
+/** How long a system may take to settle, after the story's end and the user's last line. */
+const SETTLING_US = 10 * US_PER_S
+/** The run goes on for this long after the last change of level, so that it can be seen. */
+const AFTERMATH_US = 200 * US_PER_MS
+
+/** Returns an end that is past the last change of level in that time. It does not move once the run has been extended. */
+function findSettledEnd(story: Run, run: Run, pattern: Pattern): number {
+  const until = Math.min(Math.max(story.until, ...run.interventions.map(startTime)) + SETTLING_US, UNTIL_MAX_US)
+  if (until <= run.until) return run.until
+  const longer = { ...run, until }
+  const { changes } = createObserver(longer, pattern)(longer, until).history
+  const last = changes.findLast(({ level }, index) => {
+    const former = changes[index - 1]?.level
+    return level && former && level !== former
+  })
+  return last && last.t > run.until ? Math.min(last.t + AFTERMATH_US, until) : run.until
+}
+
+/** A gain is never told without its price, nor a violation without the one that it replaces. */
+function pickDifferences(
+  before: Result,
+  after: Result,
+): [main?: Difference | undefined, other?: Difference | undefined] {
   const differences = listDifferences(before, after)
   const [main] = differences
-  if (!main && haveSameMessages(original, run, pattern))
-    return setting ? { says: IDLE_SETTING, isIdle: true } : { says: sayOf(change, NO_EFFECT) }
-  if (!main) return setting ? { says: SUBTLE_SETTING } : describeSameResult(change, before, after)
-  // A gain is never told without its price, nor a violation without the one that it replaces.
-  const other = differences.find(({ kind }) => (main.kind === 'harm' ? kind === 'claimKept' : kind === 'harm'))
-  const says = {
-    en: `With ${change.en}, ${main.clause.en}${other ? `, but ${other.clause.en}` : ''}.`,
-    fr: `Avec ${change.fr}, ${main.clause.fr}${other ? `, mais ${other.clause.fr}` : ''}.`,
+  return [main, differences.find(({ kind }) => kind === (main?.kind === 'harm' ? 'claimKept' : 'harm'))]
+}
+
+function withChange(change: LocalizedText, { clause }: Difference, other?: Difference): LocalizedText {
+  return {
+    en: `With ${change.en}, ${clause.en}${other ? `, but ${other.clause.en}` : ''}.`,
+    fr: `Avec ${change.fr}, ${clause.fr}${other ? `, mais ${other.clause.fr}` : ''}.`,
   }
-  return { says, claim: main.claim }
 }
 
-/** A sentence whose subject is the change. A relative clause ends with a comma, as it begins. */
-function sayOf(change: LocalizedText, predicate: LocalizedText): LocalizedText {
-  return toSentence(inBoth((lang) => `${change[lang]}${change === YOUR_CHANGE ? '' : ','} ${predicate[lang]}`))
-}
-
-/** It only says what the two runs have in common, since they may differ in ways that are not measured. */
-function describeSameResult(change: LocalizedText, before: Result, after: Result): WhatIfOutcome {
+/** A class has met neither the claims' names nor the levels, so a violation and the status speak for themselves. */
+function tellWhatHappened(before: Played, after: Played, pattern: Pattern): Answer {
+  const [main, other] = pickDifferences(before, after)
+  const withStatus = (...sentences: LocalizedText[]): Answer => ({ says: joinSentences(sentences), tellsStatus: true })
+  const status = after.status.says
+  if (main?.claim) {
+    const { what } = accountIn(after.run, pattern, fullTrace(after.run, pattern), main.claim)
+    return { says: joinSentences([what, other && toSentence(other.clause)]), claim: main.claim.id }
+  }
+  if (main?.compares === 'statuses') return withStatus(status)
+  if (main?.compares === 'times') return withStatus(status, withChange(YOUR_CHANGE, main))
+  if (main && other?.compares) return withStatus(withChange(YOUR_CHANGE, main), status)
+  if (main) return { says: withChange(YOUR_CHANGE, main, other) }
+  if (haveSameMessages(before.run, after.run, pattern)) return { says: SAME_MESSAGES }
   const [claim] = after.violated
-  if (!claim) {
-    const ending = describeCommonEnding(before, after)
-    if (!ending) return { says: sayOf(change, NO_NEW_VIOLATION) }
-    const { en, fr } = ending
-    return { says: { en: `With or without ${change.en}, ${en}.`, fr: `Avec ou sans ${change.fr}, ${fr}.` } }
-  }
+  if (!claim) return withStatus(status)
   const { en, fr } = quote(claim.title)
-  const says = sayOf(change, {
-    en: `violates no further claim, and ${en} is violated with or without it`,
-    fr: `ne viole aucune propriété de plus, et ${fr} est violée avec ou sans elle`,
-  })
+  const says = {
+    en: `Your change violates no further claim, and ${en} is violated with or without it.`,
+    fr: `Votre modification ne viole aucune propriété de plus, et ${fr} est violée avec ou sans elle.`,
+  }
   return { says, claim: claim.id }
 }
 
-function play(run: Run, pattern: Pattern): Result & { readonly takesRequests: boolean } {
+interface Played extends Result {
+  readonly run: Run
+  readonly takesRequests: boolean
+}
+
+function play(run: Run, pattern: Pattern): Played {
   const { history, t, violated, held } = createObserver(run, pattern)(run, run.until)
   const { marks, sentAt, endedAt } = history.requests
-  const status = history.statusAt(t)
   return {
+    run,
     t,
     faults: faultsUntil(run, pattern, t),
     violated: pattern.claims.filter(({ id }) => violated.includes(id)),
     held: pattern.claims.filter(({ id }) => held.includes(id)),
-    level: status?.level ?? null,
-    isServing: status !== null && isServing(status),
+    status: history.statusAt(t) as Status,
     changes: history.changes,
     requests: summarizeRequests(history.requests, 0, t),
     // A client fails a request on the spot if its variant has no such operation.
     takesRequests: marks.some((mark, index) => mark !== 'failed' || endedAt[index] !== sentAt[index]),
   }
-}
-
-const YOUR_CHANGE: LocalizedText = { en: 'your change', fr: 'votre modification' }
-
-/**
- * A fault drops the story's lines that cannot go with it, and a setting those of the nodes that it removes. A difference
- * may only come from their absence, so the sentence mentions them.
- */
-function describeChange(story: Run, run: Run, pattern: Pattern, setting: LocalizedText | undefined): LocalizedText {
-  const changed = linesOnlyIn(run, story)
-  const dropped = linesOnlyIn(story, run).filter(
-    // A line whose end has moved, or whose nodes another variant has renamed, is still there.
-    (line) => !changed.some((other) => other.kind === line.kind && startTime(other) === startTime(line)),
-  )
-  if (dropped.length === 0) return setting ?? YOUR_CHANGE
-  const count = countLines(dropped, pattern)
-  if (setting) return { en: `${setting.en}, which cancels ${count.en}`, fr: `${setting.fr}, ce qui annule ${count.fr}` }
-  const { en, fr } = nameOutage(dropped, story, pattern) ?? {
-    en: `${count.en} of the story`,
-    fr: `${count.fr} de l’histoire`,
-  }
-  return { en: `${YOUR_CHANGE.en}, which cancels ${en}`, fr: `${YOUR_CHANGE.fr}, qui annule ${fr}` }
-}
-
-function linesOnlyIn(run: Run, other: Run): Intervention[] {
-  const known = other.interventions.map(printIntervention)
-  return run.interventions.filter((line) => !known.includes(printIntervention(line)))
-}
-
-const OUTAGES: Readonly<Record<string, LocalizedText>> = {
-  crash: { en: 'crash', fr: 'le crash' },
-  restart: { en: 'restart', fr: 'le redémarrage' },
-  'crash,restart': { en: 'crash and restart', fr: 'le crash et le redémarrage' },
-}
-
-/** Returns undefined unless the lines are one node's crash, its restart, or both. */
-function nameOutage(lines: readonly Intervention[], story: Run, pattern: Pattern): LocalizedText | undefined {
-  const outage = OUTAGES[lines.map(({ kind }) => kind).join()]
-  const [node, ...others] = new Set(lines.flatMap((line) => ('node' in line ? line.node : [])))
-  if (!outage || others.length > 0) return undefined
-  const { variant, parameters, seed } = story
-  return resolveMentions(
-    { en: `the story’s ${outage.en} of @${node}`, fr: `${outage.fr} de @${node} que prévoyait l’histoire` },
-    pattern.topology(resolveSettings(pattern, variant, parameters), variant, seed),
-  )
-}
-
-const NOUNS = {
-  fault: [
-    ['# fault', '# faults'],
-    ['# panne', '# pannes'],
-  ],
-  repair: [
-    ['# repair', '# repairs'],
-    ['# réparation', '# réparations'],
-  ],
-  request: [
-    ['# request', '# requests'],
-    ['# requête', '# requêtes'],
-  ],
-  action: [
-    ['# operator action', '# operator actions'],
-    ['# action d’opérateur', '# actions d’opérateur'],
-  ],
-} as const
-
-function countLines(lines: readonly Intervention[], pattern: Pattern): LocalizedText {
-  const categories = lines.map((line) => (isFaultIn(pattern, line) ? 'fault' : categoryOf(line)))
-  return joinPhrases(
-    Object.entries(NOUNS).map(([category, [en, fr]]) => {
-      const count = categories.filter((one) => one === category).length
-      return count > 0 && counted(count, en, fr)
-    }),
-  )
 }

@@ -213,8 +213,8 @@ export interface SessionActions {
   setSeed(seed: number): readonly RunProblem[]
   /** Sets the end time of the run (µs). */
   setUntil(until: number): readonly RunProblem[]
-  /** Makes the run longer, without an undo step. */
-  extendRun(): void
+  /** Makes the run longer, up to `until` (µs) or by a stretch that suits its pattern, without an undo step. */
+  extendRun(until?: number): void
   /** Replaces the program in every branch, without an undo step. Unless it is the learner's own, it awaits approval. */
   setProgram(program: string): void
   /** Approves the open run's program, and simulates the run. */

@@ -338,10 +338,12 @@ function createEditActions({ get, set, branches }: ActionContext): Pick<SessionA
     setVariant: (id) => withPattern((pattern) => edits.setVariant(pattern, id, get().comparison?.pair)),
     setSeed: (seed) => applyEdit((run) => ({ ...run, seed })),
     setUntil: (until) => applyEdit((run) => ({ ...run, until })),
-    extendRun() {
+    extendRun(until) {
       const { run, pattern, origin } = get()
-      const longer = run && pattern && extendRunAfter(run.until, run, pattern, origin?.situation)
-      if (longer && longer.until > run.until) branches.extend(longer)
+      if (!run || !pattern) return
+      const longer =
+        until === undefined ? extendRunAfter(run.until, run, pattern, origin?.situation) : { ...run, until }
+      if (longer.until > run.until) branches.extend(longer)
     },
   }
 }

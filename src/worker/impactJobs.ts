@@ -2,7 +2,7 @@
 // an edit resumes from a checkpoint.
 import { type Comparer, createComparer } from '../impact/comparer.ts'
 import { findPageStep, findSafetyStep, type NextStep, type PageStep } from '../impact/nextStep.ts'
-import { describeWhatIf, type WhatIfOutcome } from '../impact/whatIf.ts'
+import { describeNewSetting, describeWhatIf, type WhatIfOutcome } from '../impact/whatIf.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { loadRunnablePattern } from '../runs/runnablePattern.ts'
 import type { Run } from '../sim/run.ts'
@@ -35,5 +35,6 @@ async function rememberSafetyStep(comparer: Comparer, run: Run): Promise<NextSte
 }
 
 export async function runWhatIfJob({ story, run, setting }: WhatIfJob): Promise<WhatIfOutcome> {
-  return describeWhatIf(story, run, await patternOf(run), setting)
+  const pattern = await patternOf(run)
+  return setting ? describeNewSetting(story, run, pattern, setting) : describeWhatIf(story, run, pattern)
 }

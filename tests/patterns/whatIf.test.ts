@@ -1,4 +1,5 @@
-// Adds faults to the steps of every story, and checks that the story only loses the lines that cannot go with them.
+// Adds faults to the steps of every story. The story must only lose the lines that cannot go with them, and the answer must
+// say what happened.
 import { expect, test } from 'vitest'
 import { describeWhatIf } from '../../src/impact/whatIf.ts'
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
@@ -86,6 +87,27 @@ test.for(patterns.map((pattern, turn) => ({ id: pattern.card.id, pattern, turn }
     }
     const cancelling = whatIfs.filter(({ dropped }) => dropped.length > 0)
     for (const { story, run } of cancelling.slice(0, sampleSize(turn % 6 === 0 ? 1 : 0, 2)))
-      expect(describeWhatIf(story, run, pattern).says.en).toMatch(/your change, which cancels \w.+, \S/i)
+      expect(describeWhatIf(story, run, pattern).says.en).toMatch(/\. Your change cancels \w.+\.$/)
+  },
+)
+
+/** What is left of an answer without these says what happened. */
+const LEVEL_OR_NOTE = /[^.]*(?:the system (?:is|ends)|Your change cancels)(?:[^.]|\.\d)*\./gi
+
+test.for(patterns.map((pattern, turn) => ({ id: pattern.card.id, pattern, turn })))(
+  'a crash in each story of $id is answered with more than a level',
+  { tags: ['long'] },
+  ({ pattern, turn }) => {
+    for (const walkthrough of pattern.walkthroughs ?? [])
+      for (const index of sample([1, walkthrough.steps.length - 2], 1, turn)) {
+        const story = stepRun(pattern, walkthrough, index)
+        const whatIfs = whatIfsOf(pattern, story, (walkthrough.steps[index]?.fromMs ?? 0) * US_PER_MS + 1)
+        const crash = whatIfs.findLast(({ fault }) => fault.kind === 'crash')
+        if (!crash) throw new Error(`No node can crash in ${walkthrough.id}.`)
+        const { says } = describeWhatIf(story, crash.run, pattern)
+        const answer = `${walkthrough.id}, ${printIntervention(crash.fault)}: ${says.en}`
+        expect(says.en.replace(LEVEL_OR_NOTE, '').trim(), answer).not.toBe('')
+        expect(says.en + says.fr, answer).not.toMatch(/@|undefined/)
+      }
   },
 )

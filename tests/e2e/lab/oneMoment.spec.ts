@@ -65,6 +65,22 @@ test('the projector tells a partition in a sentence, and a “what if?” ends o
   await expect(page.getByRole('banner')).toContainText('“Durability across failover” is no longer violated')
 })
 
+test('a “what if?” waits for the election that outlasts its story, and names the new leader once', async ({ page }) => {
+  await page.goto('./#/consensus?story=how-raft-works&step=election-restriction')
+  const { next, showAnswer, whatIf } = labOf(page).labels.walkthrough
+  await expect(page.getByRole('button', { name: new RegExp(`^(${next}|${showAnswer})$`) })).toBeVisible()
+  await page.keyboard.press('p')
+  await page.keyboard.press('w')
+  const card = page.getByRole('region', { name: whatIf })
+  await expect(card).toBeVisible()
+  await page.getByRole('button', { name: /^s2, / }).press('c')
+  await expect(card).toContainText('s2 crashes')
+  await page.keyboard.press('End')
+  await expect(page.getByRole('banner')).toContainText(/s\d is the new leader/)
+  await expect(card.getByRole('heading', { level: 3 })).toHaveText('Working')
+  await expect(card).not.toContainText(/is the new leader|faults/)
+})
+
 test('a “what if?” shows a node that its story has not introduced only once it has a part to play', async ({
   page,
 }) => {

@@ -62,7 +62,7 @@ test('a changed setting is answered beside its row, and restored to the situatio
   await expect(timeout).toHaveValue(original)
 
   await panel.getByRole('checkbox', { name: 'Cooperative termination' }).click()
-  await expect(panel.getByText('No effect in this run.')).toBeInViewport({ ratio: 1 })
+  await expect(panel.getByText(/^No message changes up to /)).toBeInViewport({ ratio: 1 })
   await timeout.fill('100')
   await timeout.press('Enter')
   await panel.getByRole('button', { name: 'Compare with the former value' }).click()
@@ -76,7 +76,7 @@ test('six rows are in view at once, and only the one with the focus shows its he
   await expect(ranges).toHaveCount(0)
   await sliders.nth(5).focus()
   await sliders.first().press('ArrowRight')
-  await expect(panel.getByText(/^(With \d|No effect in this run|The run changes)/)).toBeVisible()
+  await expect(panel.getByText(/^(With \d|No message changes|The run changes)/)).toBeVisible()
   await expect(ranges).toHaveCount(1)
   await sliders.nth(8).focus()
   await expect(ranges).toHaveCount(2)

@@ -33,7 +33,7 @@ import { formatCaption } from './formatCaption.ts'
 import { LastEvent } from './LastEvent.tsx'
 import { narrationTexts } from './texts.ts'
 import { useVariantTitle } from './useVariantTitle.ts'
-import { useChangedStory, useWhatIfOutcome } from './whatIfOutcome.ts'
+import { useChangedStory, useSettledOutcome } from './whatIfOutcome.ts'
 
 type Props = Omit<NarrationContext, 'm'>
 type ShownCaption = Omit<TimedCaption, 'index' | 'transitUs'>
@@ -44,7 +44,7 @@ const STATUS_MIN_S = 3
 /** `runName` is that of the open run, if another is drawn beside it. */
 export function Caption({ pattern, topology, runName }: Props & { readonly runName?: string }) {
   const whatIf = useChangedStory(pattern)
-  const outcome = useWhatIfOutcome(whatIf)
+  const outcome = useSettledOutcome(whatIf)
   // A “what if?” has its sentence however the playhead got to its end.
   const isWhatIfOver = useAtPlayhead(({ t }) => whatIf !== null && t >= whatIf.run.until)
   const concluded = usePlayback((playback) => playback.concluded) ?? (isWhatIfOver ? 'end' : null)

@@ -1,5 +1,6 @@
 // Says what a run has shown, and offers what to do next: the user's turn after a situation, or more of an edited run.
 
+import { useLayoutEffect } from 'react'
 import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
 import type { Headline } from '../../../session/playback/headlines.ts'
 import { headlines, playhead, usePlayback } from '../../../session/playback/playback.ts'
@@ -14,6 +15,7 @@ import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { useAtPlayhead } from '../playback/useFrame.ts'
+import { useIsStatusTold } from '../status/statusStore.ts'
 import { statusTexts } from '../status/texts.ts'
 import { WhyButton } from '../why/WhyButton.tsx'
 import css from './Conclusion.module.css'
@@ -40,8 +42,13 @@ export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
   const handsOver = useSession(offersYourTurn) && concluded !== 'end' && allowsTurn
   const canPlayOn = useSession(({ limit }) => limit === null)
   const conclusion = concluded === 'end' ? null : concluded.conclusion
-  if (!conclusion && whatIf === 'pending') return null
   const outcome = conclusion || whatIf === 'pending' ? null : whatIf
+  const tellsStatus = outcome?.tellsStatus === true
+  useLayoutEffect(() => {
+    useIsStatusTold.setState(tellsStatus)
+    return () => useIsStatusTold.setState(false)
+  }, [tellsStatus])
+  if (!conclusion && whatIf === 'pending') return null
   const claim = (outcome ?? violation)?.claim
   const change = outcome && `${runName ? `${runName} · ` : ''}${keepUnitsWithNumbers(text(outcome.says))}`
   const ending = change ?? <Ending violation={violation} />

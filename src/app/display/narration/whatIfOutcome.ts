@@ -3,6 +3,7 @@ import { useEffect, useMemo, useState } from 'react'
 import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { isSameUpToEnd } from '../../../runs/situationOf.ts'
+import { playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import { createWhatIfRunner } from '../../../worker/impactRunner.ts'
 import type { WhatIfJob } from '../../../worker/protocol.ts'
@@ -17,6 +18,20 @@ export function useChangedStory(pattern: Pattern): WhatIfJob | null {
     if (!run || !story || run.design !== story.design) return null
     return isSameUpToEnd(run, story, pattern) ? null : { story, run }
   }, [pattern, story, run])
+}
+
+/** The answer to a “what if?”. It first extends the run until the system has settled, and takes along a playhead at its end. */
+export function useSettledOutcome(job: WhatIfJob | null): WhatIfOutcome | 'pending' | null {
+  const outcome = useWhatIfOutcome(job)
+  const until = job && outcome && outcome !== 'pending' && outcome.until > job.run.until ? outcome.until : null
+  useEffect(() => {
+    const { run, extendRun } = useSession.getState()
+    if (until === null || run !== job?.run) return
+    const isAtEnd = playhead() >= run.until
+    extendRun(until)
+    if (isAtEnd) usePlayback.getState().seekToEnd()
+  }, [job, until])
+  return until === null ? outcome : 'pending'
 }
 
 /** Returns null if there is no job, or if the worker has failed. A job that is replaced within `delayMs` never starts. */

@@ -9,7 +9,7 @@ import controls from '../../ui/components/controls.module.css'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import css from './StatusCard.module.css'
 import { shownLevel } from './shownLevel.ts'
-import { stepFinder, useCardCount, useShownStatus } from './statusStore.ts'
+import { stepFinder, useCardCount, useIsStatusTold, useShownStatus } from './statusStore.ts'
 import { type CardAction, useCardStep } from './useCardStep.ts'
 import { useRepair } from './useRepair.ts'
 
@@ -28,6 +28,7 @@ export function StatusCard({ layout, violation, onStep }: Props) {
   const status = useShownStatus((shown) => shown.status)
   const { kind, title, note, button } = useCardStep(violation !== undefined) ?? {}
   const repair = useRepair()
+  const isTold = useIsStatusTold()
   const noteId = useId()
   const level = status && shownLevel(status, violation !== undefined)
   useLayoutEffect(() => {
@@ -56,7 +57,7 @@ export function StatusCard({ layout, violation, onStep }: Props) {
             <span>{LEVEL_NAMES[level][language]}</span>
           </h3>
         )}
-        {status && <p className={css.sentence}>{keepUnitsWithNumbers(status.says[language])}</p>}
+        {status && !isTold && <p className={css.sentence}>{keepUnitsWithNumbers(status.says[language])}</p>}
         {note && (
           <p id={noteId} className={css.note} data-note>
             {title && <b>{`${title}. `}</b>}

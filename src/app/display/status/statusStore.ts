@@ -32,3 +32,6 @@ export const useHasCard = (): boolean => useShownStatus(({ hasCard }) => hasCard
 
 /** The number of cards on the screen. A run can have a card that its layout has no room for. */
 export const useCardCount = create<number>()(() => 0)
+
+/** True while the answer to a “what if?” gives the status's sentence, which the card then leaves out. */
+export const useIsStatusTold = create<boolean>()(() => false)

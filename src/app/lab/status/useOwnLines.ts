@@ -16,7 +16,7 @@ import { useTexts } from '../../ui/i18n/messages.ts'
 
 /**
  * Tells the latest line that the user has added to the open run, requests aside, or returns null. It also counts the run's faults,
- * since the status depends on them all.
+ * since the status depends on them all. In a “what if?”, it counts only the user's.
  */
 export function useOwnLines(pattern: Pattern): string | null {
   const texts = useTexts(statusTexts)
@@ -26,15 +26,16 @@ export function useOwnLines(pattern: Pattern): string | null {
   const past = useSession((session) => session.past)
   // An edit that leads to a situation brings that situation's lines, which are not the user's.
   const isSituation = useSession(({ origin }) => origin?.isEdited === false)
-  const latest =
-    run &&
-    !isSituation &&
-    groupDiskLosses(newInterventions(openedRunOf(run, past), run)).findLast(({ main }) => main.kind !== 'ask')?.main
+  const isWhatIf = useSession(({ opening }) => opening.whatIf !== undefined)
+  if (!run || isSituation) return null
+  const own = groupDiskLosses(newInterventions(openedRunOf(run, past), run))
+  const latest = own.findLast(({ main }) => main.kind !== 'ask')?.main
   if (!latest) return null
-  const faultCount = groupDiskLosses(run.interventions).filter(({ main }) => isFaultIn(pattern, main)).length
+  const counted = isWhatIf ? own : groupDiskLosses(run.interventions)
+  const faultCount = counted.filter(({ main }) => isFaultIn(pattern, main)).length
   const name =
     isFaultIn(pattern, latest) || categoryOf(latest) === 'repair'
       ? `${formatClockSeconds(startTime(latest))[lang]} · ${narrateFault(latest, pattern, nodes)[lang]}`
       : capitalize(describe(latest))
-  return faultCount > 1 ? `${name} ${texts.faultsInAll(faultCount)}` : name
+  return faultCount > 1 ? `${name} ${(isWhatIf ? texts.faultsAdded : texts.faultsInAll)(faultCount)}` : name
 }
