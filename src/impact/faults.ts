@@ -33,18 +33,11 @@ export function healthyRunOf(run: Run, pattern: Pattern): Run {
   return { ...run, interventions: run.interventions.filter(isKept) }
 }
 
-/** When the fault ends, or Infinity. One that has no repair, such as a lost message, ends as it begins. */
+/** When the fault ends on all of its nodes, or Infinity. One that has no repair, such as a lost message, ends as it begins. */
 export function endOf(fault: Intervention, { interventions }: Run, nodes: readonly NodeSpec[]): number {
-  if ('from' in fault) return endTime(fault, interventions)
-  const later = interventions.filter(
-    (line, index) =>
-      startTime(line) > startTime(fault) ||
-      (startTime(line) === startTime(fault) && index > interventions.indexOf(fault)),
-  )
-  const firstOf = (ends: (line: Intervention) => boolean) => Math.min(...later.filter(ends).map(startTime))
-  if (fault.kind === 'partition') return firstOf(({ kind }) => kind === 'heal' || kind === 'partition')
+  if ('from' in fault || fault.kind === 'partition') return endTime(fault, interventions)
   if (!isCrash(fault)) return startTime(fault)
-  const targetsOf = (line: Intervention) => expandHosts(line, nodes).flatMap((one) => ('node' in one ? one.node : []))
-  const restartOf = (node: string) => firstOf((line) => line.kind === 'restart' && targetsOf(line).includes(node))
-  return Math.max(...targetsOf(fault).map(restartOf))
+  const crashes = expandHosts(fault, nodes)
+  const script = interventions.flatMap((line) => (line === fault ? crashes : expandHosts(line, nodes)))
+  return Math.max(...crashes.map((crash) => endTime(crash, script)))
 }

@@ -1,8 +1,8 @@
 // In a story's “what if?”, the user's fault is added to the story's own. Only the lines that cannot go with it are dropped.
 import { type Intervention, startTime } from '../sim/intervention.ts'
+import { ends, endTime } from '../sim/interventions/activeFaults.ts'
 import { expandHosts } from '../sim/interventions/hosts.ts'
 import type { NodeSpec } from '../sim/model.ts'
-import { ends } from './takeOver.ts'
 
 /** Of two such faults on a node, or on the whole system, only the later one applies. */
 const EXCLUSIVE = ['traffic', 'slow', 'diskSlow', 'drift', 'fail']
@@ -14,16 +14,18 @@ export function linesInTheWay(
   nodes: readonly NodeSpec[],
 ): Intervention[] {
   const own = added.flatMap((line) => expandHosts(line, nodes))
-  const undoes = (line: Intervention, fault: Intervention) =>
-    startTime(line) > startTime(fault) &&
-    startTime(line) < endOf(fault, own) &&
-    (ends(line, fault) || replaces(line, fault))
-  return script.filter((line) => expandHosts(line, nodes).some((part) => own.some((fault) => undoes(part, fault))))
+  // The loss of a disk comes with its own restart, which ends it.
+  const isDuring = (line: Intervention, fault: Intervention) =>
+    startTime(line) > startTime(fault) && startTime(line) < endTime(fault, own)
+  const isInTheWay = (line: Intervention) => own.some((fault) => isDuring(line, fault) && undoes(line, fault))
+  return script.filter((line) => expandHosts(line, nodes).some(isInTheWay))
 }
 
-function replaces(line: Intervention, fault: Intervention): boolean {
+function undoes(line: Intervention, fault: Intervention): boolean {
+  // A partition with the same sides ends the user's, but nothing changes.
   if (line.kind === 'partition' && fault.kind === 'partition') return sidesOf(line.groups) !== sidesOf(fault.groups)
-  return line.kind === fault.kind && EXCLUSIVE.includes(line.kind) && nodeOf(line) === nodeOf(fault)
+  const replaces = line.kind === fault.kind && EXCLUSIVE.includes(line.kind) && nodeOf(line) === nodeOf(fault)
+  return replaces || ends(line, fault)
 }
 
 const sidesOf = (groups: readonly (readonly string[])[]) =>
@@ -33,9 +35,3 @@ const sidesOf = (groups: readonly (readonly string[])[]) =>
     .join('|')
 
 const nodeOf = (line: Intervention) => ('node' in line ? line.node : undefined)
-
-/** The loss of a disk comes with its own restart. */
-function endOf(fault: Intervention, own: readonly Intervention[]): number {
-  const repair = own.find((line) => ends(line, fault))
-  return repair ? startTime(repair) : (('to' in fault ? fault.to : undefined) ?? Number.POSITIVE_INFINITY)
-}

@@ -3,6 +3,7 @@ import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultIn } from '../pattern-api/faultActions.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import { categoryOf } from '../sim/interventionCategory.ts'
+import { ends } from '../sim/interventions/activeFaults.ts'
 
 /**
  * Returns the lines of `script` that stay when the user adds the lines `added`: all that have begun by the first added
@@ -17,15 +18,13 @@ export function takeOver(
   const t = Math.min(...faults.map(startTime))
   const inOrder = script.toSorted((a, b) => startTime(a) - startTime(b))
   const begunFaults = inOrder.filter((line) => isFaultIn(pattern, line) && startTime(line) <= t)
-  const repairs = begunFaults.map((fault) => inOrder.slice(inOrder.indexOf(fault)).find((line) => ends(line, fault)))
+  // A later partition is dropped, so only a heal can end the one that has begun.
+  const repairs = begunFaults.map((fault) =>
+    inOrder.slice(inOrder.indexOf(fault)).find((line) => categoryOf(line) === 'repair' && ends(line, fault)),
+  )
   return script.filter((line) => {
     if (startTime(line) <= t) return true
     if (categoryOf(line) !== 'repair') return !isFaultIn(pattern, line)
     return repairs.includes(line) && !faults.some((fault) => ends(line, fault))
   })
-}
-
-export function ends(repair: Intervention, fault: Intervention): boolean {
-  if (repair.kind === 'heal') return fault.kind === 'partition' || (fault.kind === 'cut' && fault.to === undefined)
-  return repair.kind === 'restart' && (fault.kind === 'crash' || fault.kind === 'kill') && fault.node === repair.node
 }

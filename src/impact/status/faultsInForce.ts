@@ -1,7 +1,7 @@
 // What a run's lines have broken at an instant. Times are in µs.
 
 import { type Intervention, startTime } from '../../sim/intervention.ts'
-import { endTime, type Faults, faultsAt } from '../../sim/interventions/activeFaults.ts'
+import { type Faults, faultsAt, isActive } from '../../sim/interventions/activeFaults.ts'
 import { boundariesOf } from '../../sim/interventions/boundaries.ts'
 import { expandAllHosts } from '../../sim/interventions/hosts.ts'
 import type { Topology } from '../../sim/model.ts'
@@ -29,10 +29,9 @@ const endOfSlowCall = ({ at, byUs, calls }: Extract<Intervention, { kind: 'slowC
 
 function faultsInForce(interventions: readonly Intervention[], topology: Topology, t: number): FaultsInForce {
   const faults = faultsAt(expandAllHosts(interventions, topology.nodes), t)
-  const { partition, skewUs } = faultsAt(interventions, t)
+  const { skewUs } = faultsAt(interventions, t)
   const isInForce = (line: Intervention): boolean => {
-    if ('from' in line) return line.from <= t && t < endTime(line, interventions)
-    if (line.kind === 'partition') return line.groups === partition
+    if (isActive(line, t, interventions)) return true
     if (line.kind === 'slowCall') return line.at <= t && t < endOfSlowCall(line)
     // No repair undoes these.
     return (line.kind === 'diskLose' || line.kind === 'diskCorrupt') && line.at <= t

@@ -1,5 +1,5 @@
-import { type Intervention, startTime } from '../intervention.ts'
-import { endTime } from '../interventions/activeFaults.ts'
+import type { Intervention } from '../intervention.ts'
+import { isActive } from '../interventions/activeFaults.ts'
 import { printIntervention } from '../interventions/syntax/print.ts'
 import type { TraceEvent } from '../trace.ts'
 
@@ -12,22 +12,14 @@ export function describeActiveFaults(
   trace: readonly TraceEvent[],
   t: number,
 ): string[] {
-  const ongoing = interventions.filter(
-    (fault) => 'from' in fault && fault.from <= t && t < endTime(fault, interventions),
-  )
-  const lastPartitionChange = interventions
-    .filter((fault) => (fault.kind === 'partition' || fault.kind === 'heal') && fault.at <= t)
-    .sort((a, b) => startTime(a) - startTime(b))
-    .at(-1)
+  const active = interventions.filter((line) => isActive(line, t, interventions))
+  const partitions = active.filter(({ kind }) => kind === 'partition')
+  const others = active.filter(({ kind }) => kind !== 'partition')
   const crashes = new Map<string, Intervention>()
   for (const event of trace) {
     if (event.type === 'node.crashed')
       crashes.set(event.node, { kind: event.reason === 'killed' ? 'kill' : 'crash', node: event.node, at: event.t })
     if (event.type === 'node.restarted') crashes.delete(event.node)
   }
-  return [
-    ...(lastPartitionChange?.kind === 'partition' ? [lastPartitionChange] : []),
-    ...ongoing,
-    ...crashes.values(),
-  ].map(printIntervention)
+  return [...partitions, ...others, ...crashes.values()].map(printIntervention)
 }

@@ -1,6 +1,7 @@
 // Computes the faults that are active at a given time, as a pure function of the interventions. The kernel simulates
 // them and the stage draws them.
 import { type Intervention, type LinkSelector, startTime } from '../intervention.ts'
+import { isCrash } from '../interventionCategory.ts'
 
 export interface Faults {
   /** Groups of nodes that cannot reach each other. A node in no group can reach every node. */
@@ -60,7 +61,7 @@ export function faultsAt(interventions: readonly Intervention[], t: number): Fau
   // If several traffic interventions overlap, the one that started last applies.
   const traffic = ofKind('traffic').at(-1)
   return {
-    partition: partitionAt(interventions, t),
+    partition: ofKind('partition')[0]?.groups ?? null,
     cuts: ofKind('cut').map((intervention) => intervention.link),
     drops: ofKind('drop').map(({ link, percent }) => ({ link, percent })),
     duplicates: ofKind('duplicate').map(({ link, percent }) => ({ link, percent })),
@@ -101,39 +102,28 @@ function skewAt(interventions: readonly Intervention[], t: number): Record<strin
   return sums
 }
 
-function isActive(intervention: Intervention, t: number, interventions: readonly Intervention[]): boolean {
-  if (!('from' in intervention) || intervention.from > t) return false
-  return t < endTime(intervention, interventions)
-}
-
 /**
- * Returns the time at which an intervention ends (µs), or Infinity. An open-ended cut ends at the next heal. If a cut
- * and a heal have the same time, the one that is later in the list wins, as with partitions.
+ * True for a partition, or a fault with a duration, that is in force at `t` (µs). It is false for a crash: only the trace says
+ * which nodes are down, since a node can also crash by itself.
  */
-export function endTime(
-  intervention: Extract<Intervention, { from: number }>,
-  interventions: readonly Intervention[],
-): number {
-  if (intervention.to !== undefined) return intervention.to
-  if (intervention.kind !== 'cut') return Number.POSITIVE_INFINITY
-  const cutIndex = interventions.indexOf(intervention)
-  const heals = interventions.flatMap((other, index) => {
-    const healsCut =
-      other.kind === 'heal' && (other.at > intervention.from || (other.at === intervention.from && index > cutIndex))
-    return healsCut ? [other.at] : []
-  })
-  return Math.min(Number.POSITIVE_INFINITY, ...heals)
+export function isActive(line: Intervention, t: number, script: readonly Intervention[]): boolean {
+  return ('from' in line || line.kind === 'partition') && startTime(line) <= t && t < endTime(line, script)
 }
 
-// Returns the groups of the partition that is active at `t`, or null. The latest partition or heal wins. If two have
-// the same time, the one that is later in the list wins.
-function partitionAt(interventions: readonly Intervention[], t: number): Faults['partition'] {
-  let latest: Intervention | null = null
-  for (const intervention of interventions) {
-    if (intervention.kind !== 'partition' && intervention.kind !== 'heal') continue
-    if (intervention.at <= t && (latest === null || intervention.at >= startTime(latest))) latest = intervention
-  }
-  return latest?.kind === 'partition' ? latest.groups : null
+/** True if `line` ends `fault` when it comes later. There is one partition at a time, so the next one ends it too. */
+export function ends(line: Intervention, fault: Intervention): boolean {
+  if (fault.kind === 'partition') return line.kind === 'heal' || line.kind === 'partition'
+  if (fault.kind === 'cut') return line.kind === 'heal' && fault.to === undefined
+  return isCrash(fault) && line.kind === 'restart' && line.node === fault.node
+}
+
+/** When a fault ends (µs), or Infinity. Of two lines at the same time, the one that is further down the script is later. */
+export function endTime(fault: Intervention, script: readonly Intervention[]): number {
+  if ('from' in fault && (fault.to !== undefined || fault.kind !== 'cut')) return fault.to ?? Number.POSITIVE_INFINITY
+  const [start, place] = [startTime(fault), script.indexOf(fault)]
+  const isLater = (line: Intervention, index: number) =>
+    startTime(line) > start || (startTime(line) === start && index > place)
+  return Math.min(...script.filter((line, index) => ends(line, fault) && isLater(line, index)).map(startTime))
 }
 
 /** Returns the kind of fault that blocks messages from `from` to `to`, or null if there is none. */

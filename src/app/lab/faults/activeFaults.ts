@@ -3,7 +3,7 @@ import type { Edit } from '../../../session/edits.ts'
 import { frames } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
-import { endingAt, endTime, selectsLink } from '../../../sim/interventions/activeFaults.ts'
+import { endingAt, isActive, selectsLink } from '../../../sim/interventions/activeFaults.ts'
 import { expandHosts, hostsOf } from '../../../sim/interventions/hosts.ts'
 import { ownerOf, shownKindOf } from '../../../sim/interventions/nodeLinks.ts'
 import { interventionTimeOf } from '../../../view/frame.ts'
@@ -22,8 +22,8 @@ export function addAtPlayhead(create: (timeUs: number) => Intervention): void {
 }
 
 /**
- * Returns the interventions that are active at `t` (µs) and satisfy `matches`, with their indices. Instantaneous
- * interventions, such as a crash, are never included.
+ * Returns the interventions that are active at `t` (µs) and satisfy `matches`, with their indices. These are the
+ * ones whose line can be given an end, so a crash or a partition is never included.
  */
 export function activeInterventions(
   interventions: readonly Intervention[],
@@ -33,11 +33,7 @@ export function activeInterventions(
   return interventions
     .map((intervention, index) => ({ index, intervention }))
     .filter(
-      ({ intervention }) =>
-        'from' in intervention &&
-        intervention.from <= t &&
-        t < endTime(intervention, interventions) &&
-        matches(intervention),
+      ({ intervention }) => 'from' in intervention && isActive(intervention, t, interventions) && matches(intervention),
     )
 }
 

@@ -67,18 +67,9 @@ export function leadingKind(markers: readonly Marker[]): MarkerKind {
   return markers.some(({ kind }) => kind === 'fault') ? 'fault' : (markers[0] as Marker).kind
 }
 
-// Returns when the intervention's effect ends, in µs, or null if it is instantaneous. A partition lasts until the next
-// partition or heal, including one at the same time that is later in the list. Returns Infinity
-// for an effect that never ends.
+/** When the intervention's effect ends (µs), or null if it is instantaneous. */
 function endOf(intervention: Intervention, all: readonly Intervention[]): number | null {
-  if ('from' in intervention) return endTime(intervention, all)
-  if (intervention.kind !== 'partition') return null
-  const ownIndex = all.indexOf(intervention)
-  const laterTimes = all.flatMap((other, index) => {
-    if (other.kind !== 'partition' && other.kind !== 'heal') return []
-    return other.at > intervention.at || (other.at === intervention.at && index > ownIndex) ? [other.at] : []
-  })
-  return Math.min(Number.POSITIVE_INFINITY, ...laterTimes)
+  return 'from' in intervention || intervention.kind === 'partition' ? endTime(intervention, all) : null
 }
 
 /** Returns a copy that ends at `t` µs, but at least 1 ms after it starts. */
