@@ -85,7 +85,7 @@ const NOTHING_TO_KEEP: LocalizedText = {
 }
 const GUESSES: LocalizedText = {
   en: 'Check the kinds, traffic, capacities and timings, which are guesses. The design lists its guessed numbers under "guessed".',
-  fr: 'Vérifiez les types, le trafic, les capacités et les durées, qui sont supposés. L’architecture liste ces nombres sous "guessed".',
+  fr: 'Vérifiez les types, le trafic, les capacités et les durées, qui sont des hypothèses. L’architecture liste ses valeurs estimées sous "guessed".',
 }
 const firstFlowchart = (count: number): LocalizedText => ({
   en: `This file has ${count} flowcharts, and the first was read. Choose another with “--flowchart N”.`,

@@ -62,12 +62,12 @@ export const arrowLabel: LocalizedText = {
   fr: 'Les libellés de flèche de ce type ne sont pas interprétés.',
 }
 export const tooling: LocalizedText = {
-  en: 'Monitoring, administration and coordination tools serve no user requests.',
-  fr: 'Les outils de supervision, d’administration et de coordination ne servent pas les requêtes des utilisateurs.',
+  en: 'Monitoring, administration, development and coordination tools serve no user requests.',
+  fr: 'Les outils de supervision, d’administration, de développement et de coordination ne servent pas les requêtes des utilisateurs.',
 }
 export const job: LocalizedText = {
-  en: 'One-off jobs serve no user requests.',
-  fr: 'Les tâches ponctuelles ne servent pas les requêtes des utilisateurs.',
+  en: 'Taken for a job, which serves no user requests.',
+  fr: 'Il semble s’agir d’une tâche, qui ne sert pas les requêtes des utilisateurs.',
 }
 export const scheduler: LocalizedText = {
   en: 'Schedulers serve no user requests, and consume no queue.',
@@ -82,12 +82,12 @@ export const startOrder: LocalizedText = {
   fr: 'Dépendre d’un worker ne fixe que l’ordre de démarrage. Ce n’est pas un appel.',
 }
 export const workerStartOrder: LocalizedText = {
-  en: 'A worker that depends on its application is assumed only to start after it, and not to call it.',
-  fr: 'Un worker qui dépend de son application est supposé démarrer après elle, sans l’appeler.',
+  en: 'We assume that this only sets the start order, and that the worker does not call its application.',
+  fr: 'Nous supposons que cela ne fixe que l’ordre de démarrage, et que le worker n’appelle pas son application.',
 }
 export const proxyOnlyForwards: LocalizedText = {
   en: 'A proxy is assumed only to forward requests, and not to use the databases, caches or queues of the services behind it.',
-  fr: 'Un proxy est supposé transmettre les requêtes, sans utiliser les bases, les caches ni les files des services qu’il dessert.',
+  fr: 'Nous supposons qu’un proxy ne fait que transmettre les requêtes, sans utiliser les bases, les caches ni les files des services qu’il dessert.',
 }
 export const callToWorker: LocalizedText = {
   en: 'A worker is assumed to get all its work from its queue. If it mainly serves these calls, change its kind to service.',
@@ -111,7 +111,7 @@ export const annotation: LocalizedText = {
 }
 export const inactiveProfile = (profiles: readonly string[]): LocalizedText => ({
   en: `Started only with the profile ${profiles.join(' or ')}, which is not active by default.`,
-  fr: `Démarré seulement avec le profil ${profiles.join(' ou ')}, qui n’est pas actif par défaut.`,
+  fr: `Le démarrage exige le profil ${profiles.join(' ou ')}, qui n’est pas actif par défaut.`,
 })
 export const noSharedNetwork: LocalizedText = {
   en: 'The two services share no network.',
@@ -143,8 +143,8 @@ export const concurrency: LocalizedText = {
   fr: 'Cette option n’est pas lue. Réglez les workers du composant sur le nombre de requêtes ou de tâches qu’un réplica traite à la fois.',
 }
 export const containerCheck: LocalizedText = {
-  en: 'Compose marks a container as unhealthy, but does not take traffic away from it. If your proxy does, turn on its health check in the design.',
-  fr: 'Compose signale un conteneur défaillant, mais ne lui retire pas le trafic. Si votre proxy le fait, activez son health check dans l’architecture.',
+  en: 'Compose marks a container as unhealthy, but does not take traffic away from it. If a proxy in front of it does, turn on that health check in the design.',
+  fr: 'Compose signale un conteneur défaillant, mais ne lui retire pas le trafic. Si un proxy placé devant lui le fait, activez ce health check dans l’architecture.',
 }
 export const response: LocalizedText = {
   en: 'Responses need no connection of their own.',
@@ -189,7 +189,7 @@ export const subgraphArrows: LocalizedText = {
 }
 export const cacheAsQueue: LocalizedText = {
   en: 'Imported as a queue, because jobs or messages seem to go through it. If it also caches data, add a cache to the design.',
-  fr: 'Importé comme file, car des tâches ou des messages semblent y transiter. S’il sert aussi de cache, ajoutez-en un à l’architecture.',
+  fr: 'Importé comme file de messages, car des tâches ou des messages semblent y transiter. S’il sert aussi de cache, ajoutez un cache à l’architecture.',
 }
 export const holdsNoJobs: LocalizedText = {
   en: 'Assumed to hold no jobs, because the worker that uses it gets its work from another component.',
@@ -284,8 +284,8 @@ export const nextServer: LocalizedText = {
 }
 
 export const unreached: LocalizedText = {
-  en: 'No path leads here from a client, so a fault here tests nothing. Add the missing connections to the design.',
-  fr: 'Aucun chemin n’y mène depuis un client : une panne n’y teste donc rien. Ajoutez les connexions manquantes à l’architecture.',
+  en: 'No path leads here from a client, so a fault here tests nothing. Connect it if it serves requests, or else remove it.',
+  fr: 'Aucun client n’atteint ce composant : une panne n’y teste donc rien. Connectez-le s’il sert des requêtes, et supprimez-le sinon.',
 }
 
 export const users: LocalizedText = { en: 'Users', fr: 'Utilisateurs' }

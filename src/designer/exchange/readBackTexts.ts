@@ -34,7 +34,7 @@ const en = {
 const fr: typeof en = {
   title: 'Rôle de chaque composant',
   guessed:
-    'Les requêtes et les appels sont supposés, car le fichier ne dit pas quelle requête appelle quoi. Corrigez-les dans les routes et les étapes de chaque composant.',
+    'Les requêtes et les appels sont des hypothèses, car le fichier ne dit pas quelle requête appelle quoi. Corrigez-les dans les routes et les étapes de chaque composant.',
   quote: (route) => `«${NNBSP}${route}${NNBSP}»`,
   separator: `${NNBSP}; `,
   sends: (routes, target) => `envoie des requêtes ${routes} à ${target}`,

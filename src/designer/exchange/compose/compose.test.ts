@@ -50,7 +50,7 @@ test('a Compose file gives a design whose requests succeed and reach every compo
     'front > api',
     'mailer > data',
   ])
-  expect(notes).toMatch(/schema: One-off jobs.*\nmetrics: Monitoring/)
+  expect(notes).toMatch(/schema: Taken for a job.*\nmetrics: Monitoring/)
   const run = runDesign(writeDesign(design), { untilMs: 2000 })
   const reached = run.trace.flatMap((event) => (event.type === 'message.delivered' ? event.to.replace(/-\d$/, '') : []))
   expect(successPercent(run)).toBe(100)
@@ -483,7 +483,7 @@ describe('a service that is never restarted', () => {
   ])('is a one-off job, beside {%s} and with {%s}', (web, task) => {
     const { wiring, notes } = importWith(web, task)
     expect(wiring).toEqual(['Users > web', 'web > mq'])
-    expect(notes).toContain('task: One-off jobs')
+    expect(notes).toContain('task: Taken for a job')
   })
 
   test.each([
