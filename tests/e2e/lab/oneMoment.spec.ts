@@ -66,7 +66,7 @@ test('the projector tells a partition in a sentence, and a “what if?” ends o
 })
 
 test('a “what if?” waits for the election that outlasts its story, and names the new leader once', async ({ page }) => {
-  await page.goto('./#/consensus?story=how-raft-works&step=election-restriction')
+  await page.goto('./#/consensus?story=how-raft-works&step=two-servers-down')
   const { next, showAnswer, whatIf } = labOf(page).labels.walkthrough
   await expect(page.getByRole('button', { name: new RegExp(`^(${next}|${showAnswer})$`) })).toBeVisible()
   await page.keyboard.press('p')
@@ -74,7 +74,7 @@ test('a “what if?” waits for the election that outlasts its story, and names
   const card = page.getByRole('region', { name: whatIf })
   await expect(card).toBeVisible()
   await page.getByRole('button', { name: /^s2, / }).press('c')
-  await expect(card).toContainText('s2 crashes')
+  await expect(card).toContainText(/1\.14\d*\ss · s2 crashes/)
   await page.keyboard.press('End')
   await expect(page.getByRole('banner')).toContainText(/s\d is the new leader/)
   await expect(card.getByRole('heading', { level: 3 })).toHaveText('Working')
