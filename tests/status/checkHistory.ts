@@ -3,6 +3,8 @@ import { maskNumbers } from '../../src/app/display/status/holdStatus.ts'
 import type { FullRequestLog } from '../../src/impact/status/requestLog.ts'
 import type { StatusHistory } from '../../src/impact/status/statusHistory.ts'
 import { isServing } from '../../src/pattern-api/status.ts'
+import { startTime } from '../../src/sim/intervention.ts'
+import { isFault } from '../../src/sim/interventionCategory.ts'
 import { faultsAt } from '../../src/sim/interventions/activeFaults.ts'
 import { boundariesOf } from '../../src/sim/interventions/boundaries.ts'
 import type { Recording } from '../../src/sim/replay/recording.ts'
@@ -39,10 +41,17 @@ const COUNTS_HARM = /\blast [^.]* (failed|incomplete)\.| overdue\.| (take about|
 export function findMiscount({ changes, requests }: StatusHistory, { interventions }: Run): Finding | undefined {
   const { sentAt, endedAt, marks, endOrder } = requests as FullRequestLog
   const isServed = (index: number) => marks[index] === 'succeeded' || marks[index] === 'partial'
+  const firstFault = Math.min(...interventions.filter(isFault).map(startTime))
   for (const { t, level, says, countedFrom } of changes) {
     if (level === null && COUNTS_HARM.test(says.en)) return { t, problem: 'it counts harm without a level' }
     if (countedFrom === undefined) continue
     const ended = endOrder.filter((index) => Number(sentAt[index]) >= countedFrom && Number(endedAt[index]) <= t)
+    // Only a system that was already stopped counts the requests from before its first fault.
+    if (countedFrom < firstFault && firstFault <= t) {
+      const isBack = ended.some((index) => isServed(index) && Number(endedAt[index]) >= firstFault)
+      if (level !== 'stopped' || isBack) return { t, problem: 'it counts from before the first fault' }
+      continue
+    }
     const { drops, fail } = faultsAt(interventions, t)
     const isRandom = [...drops.map(({ percent }) => percent), ...Object.values(fail)].some((percent) => percent < 100)
     const latest = ended.slice(-100)

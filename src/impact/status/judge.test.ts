@@ -5,7 +5,7 @@ import { counting, say } from '../../pattern-api/say.ts'
 import type { Ruling, StatusRules } from '../../pattern-api/status.ts'
 import { absorbing } from '../../pattern-parts/status/absorbed.ts'
 import { findStrain, STRAINS } from '../../pattern-parts/status/strain.ts'
-import { simulateSpec } from '../../pattern-parts/testing/simulate.ts'
+import { simulateSpec, situationSpec } from '../../pattern-parts/testing/simulate.ts'
 import { loadPattern } from '../../patterns/loadPattern.ts'
 import type { Settings } from '../../sim/run.ts'
 import { US_PER_S } from '../../sim/time.ts'
@@ -143,4 +143,15 @@ test('a stop from before the first fault ends when a request is served', () => {
     expect.stringMatching(/^stopped: The service is paused\./),
     'working: All is well.',
   ])
+})
+
+test('a request that fails just before a crash does not make a healthy gateway a stopped one', async () => {
+  const gateway = (await loadPattern('api-gateway')) as Pattern
+  const { run } = simulateSpec(gateway, {
+    ...situationSpec(gateway, 'your-turn'),
+    interventions: ['crash orders at 5.41s'],
+  })
+  const { changes, requests } = createObserver(run, gateway)(run, run.until).history
+  expect(requests.marks.filter((_, index) => Number(requests.endedAt[index]) < 5.41 * US_PER_S)).toContain('failed')
+  expect(changes.filter(({ level, countedFrom }) => level === 'stopped' || countedFrom === 0)).toEqual([])
 })

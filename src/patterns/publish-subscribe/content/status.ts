@@ -198,7 +198,7 @@ function findForgotten(now: Now): Ruling | undefined {
       ? [`the subscription of @${first}, which gets nothing`, `l’abonnement de @${first}, qui ne reçoit rien`]
       : count === subscribers.length
         ? [
-            `all ${count} subscriptions, so no subscriber gets anything`,
+            `${count === 2 ? 'both' : `all ${count}`} subscriptions, so no subscriber gets anything`,
             `les ${count} abonnements, donc aucun abonné ne reçoit rien`,
           ]
         : [
