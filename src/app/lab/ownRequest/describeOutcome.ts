@@ -1,23 +1,13 @@
-// The words of the line about the user's request: "Look up key 54: succeeded after 540 ms (owner: n56)".
+// What has become of the user's request: "succeeded after 540 ms (owner: n56)".
 import { markOfEnded } from '../../../impact/status/requestLog.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Mark, StatusRules } from '../../../pattern-api/status.ts'
-import { describeRequest } from '../../../sim/interventions/wording/describeRequest.ts'
 import type { Wording } from '../../../sim/interventions/wording/wording.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import { resolveMentions } from '../../../text/mentions.ts'
 import { describeReason, describeRefusal } from './describeFailure.ts'
-import type { Ask, FollowedRequest } from './followRequest.ts'
+import type { FollowedRequest } from './followRequest.ts'
 import { outcomeTexts } from './texts.ts'
-
-/** "Look up a key, key 54" becomes "Look up key 54". */
-export function nameRequest({ operation, arguments: args }: Ask, wording: Wording): string {
-  const article = { a: '', un: 'le ', une: 'la ' }
-  return describeRequest(operation, args, wording).replace(
-    / (a|une?) (\S+), \2 /,
-    (_, word: keyof typeof article, noun: string) => ` ${article[word]}${noun} `,
-  )
-}
 
 export interface OutcomeContext {
   readonly pattern: Pattern
@@ -26,8 +16,12 @@ export interface OutcomeContext {
 }
 
 /** `t` is the playhead (µs). */
-export function markOfFollowed({ operation }: FollowedRequest, t: number, rules: StatusRules | undefined): Mark {
-  if (operation === null) return 'refused'
+export function markOfFollowed(
+  { operation, isRefused }: FollowedRequest,
+  t: number,
+  rules: StatusRules | undefined,
+): Mark {
+  if (isRefused) return 'refused'
   const completed = operation?.completed
   return operation && completed && completed.t <= t ? markOfEnded({ ...operation, completed }, rules) : 'waiting'
 }
@@ -41,10 +35,10 @@ export function describeOutcome(
   const { lang } = wording
   const texts = outcomeTexts[lang]
   const mark = markOfFollowed(request, t, rules)
-  if (mark === 'waiting' || mark === 'refused' || !request.operation?.completed)
-    return mark === 'refused' ? texts.refused : texts.waiting
   const { operation } = request
-  const { completed } = request.operation
+  if (mark === 'refused') return texts.refused
+  if (mark === 'waiting' || !operation?.completed) return texts.waiting
+  const { completed } = operation
   const us = completed.t - operation.invoked
   const when = us === 0 ? texts.immediately : texts.after(formatDuration(us)[lang])
   if (mark === 'unknown' && request.isEndedByTimer) return `${texts.timedOut} ${when}`

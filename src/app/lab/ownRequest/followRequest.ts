@@ -21,8 +21,10 @@ export type Ask = Extract<Intervention, { kind: 'ask' }>
 
 /** It covers all that has been simulated, which is usually far beyond the playhead. */
 export interface FollowedRequest {
-  /** Undefined until its instant has been simulated, and null if its client was down. */
-  readonly operation: OperationSnapshot | null | undefined
+  /** Set once its client has sent it. */
+  readonly operation: OperationSnapshot | undefined
+  /** True if its instant has been simulated, and its client was down. */
+  readonly isRefused: boolean
   readonly isEndedByTimer: boolean
   /** The departure of each of its messages, then any delay or loss, by message id. */
   readonly messages: ReadonlyMap<number, readonly TransitEvent[]>
@@ -46,7 +48,8 @@ interface Source {
 }
 
 interface Search {
-  operation: FollowedRequest['operation']
+  operation: OperationSnapshot | undefined
+  isRefused: boolean
   isEndedByTimer: boolean
   readonly messages: Map<number, readonly TransitEvent[]>
   readonly way: TransitEvent[]
@@ -68,7 +71,7 @@ const START: Source = { hop: undefined, isCertain: true }
 
 function startSearch(): Search {
   const maps = { messages: new Map(), causes: new Map(), flights: new Map(), timers: new Map() }
-  return { operation: undefined, isEndedByTimer: false, way: [], hopCount: 0, ...maps }
+  return { operation: undefined, isRefused: false, isEndedByTimer: false, way: [], hopCount: 0, ...maps }
 }
 
 /** Returns a function that reads each event of a trace once, unless a fork replaces it. */
@@ -79,7 +82,7 @@ export function createRequestFollower(line: Ask): (trace: Trace) => FollowedRequ
   let nextId = 0
 
   return (trace) => {
-    if (detectFork(trace) < nextId || search.operation === undefined) {
+    if (detectFork(trace) < nextId || !(search.operation || search.isRefused)) {
       search = startSearch()
       const hasBegun = (offset: number) => (trace.at(trace.start + offset) as TraceEvent).t >= line.at
       nextId = trace.start + partitionPoint(trace.length - trace.start, hasBegun)
@@ -97,9 +100,11 @@ export function createRequestFollower(line: Ask): (trace: Trace) => FollowedRequ
 function findStart(search: Search, text: string, id: number, events: EventLookup): void {
   const event = events.at(id) as TraceEvent
   const isLine = (other: TraceEvent | undefined) => other?.type === 'intervention' && other.text === text
-  if (isLine(event)) search.operation = null
+  // The line is refused, unless an operation follows from it.
+  if (isLine(event)) search.isRefused = true
   if (event.type !== 'operation.invoked' || !isLine(eventAt(events, event.cause))) return
   search.operation = { id: event.id, client: event.client, operation: event.operation, invoked: event.t }
+  search.isRefused = false
   search.causes.set(id, START)
 }
 
