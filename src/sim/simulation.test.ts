@@ -579,3 +579,15 @@ describe('a run', () => {
     expect(simulateLines(lines, settings, 1000).map(traceLine).slice(0, short.length)).toEqual(short)
   })
 })
+
+it('a simulation that skips checkpoints has the same trace, and can still rewind', () => {
+  const run = toyRun(['crash n2 at 220ms', 'restart n2 at 300ms'], 5000)
+  const settings = { ...toySettings, intervalMs: 7 }
+  const usual = createSimulation(run, toyModel, settings)
+  const skipping = createSimulation(run, toyModel, settings, { skipsCheckpoints: true })
+  usual.advance(run.until)
+  skipping.advance(run.until)
+  skipping.rewind(usual.trace.length - 10)
+  skipping.advance(run.until)
+  expect(skipping.trace).toEqual(usual.trace)
+})
