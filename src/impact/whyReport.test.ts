@@ -33,15 +33,17 @@ test('a skipped record is a failure, which committing after processing prevents'
   expect(impact?.says.en).toMatch(/skipped 1 record.*“After processing”/)
 })
 
-test.each(['crash n2 at 3s', 'crash n2 at 12s', 'drop 10% on * from 3s', 'drop 10% on * from 12s'])(
-  'a cluster that its latency has stopped is already down under “%s”',
-  { tags: 'long' },
-  async (line) => {
-    const impact = await reportImpact(...(await runOf('leader-election', [line], 20, { latency: 400 })))
-    expect(impact).toMatchObject({ alreadyDown: true, kind: 'unnoticed', status: { level: 'stopped' } })
-    expect(impact?.status.says.en).toMatch(/^A round trip between servers takes about 802\sms/)
-  },
-)
+test.each([
+  'crash n2 at 900ms',
+  'crash n2 at 3s',
+  'crash n2 at 12s',
+  'drop 10% on * from 3s',
+  'drop 10% on * from 12s',
+])('a cluster that its latency has stopped is already down under “%s”', { tags: 'long' }, async (line) => {
+  const impact = await reportImpact(...(await runOf('leader-election', [line], 20, { latency: 400 })))
+  expect(impact).toMatchObject({ alreadyDown: true, kind: 'unnoticed', status: { level: 'stopped' } })
+  expect(impact?.status.says.en).toMatch(/^A round trip between servers takes about 802\sms/)
+})
 
 test('a healthy run without requests is not already down', async () => {
   const impact = await reportImpact(...(await runOf('retry', ['crash service at 1s'], 4, { requestRate: 0 })))
@@ -83,4 +85,14 @@ test.each<Settings>([{ durable: 'none' }, { persistence: false }])(
 test('a broker keeps nothing for a subscriber that crashed before it subscribed', async () => {
   const impact = await reportImpact(...(await runOf('publish-subscribe', ['crash sub1 at 1ms'], 5)))
   expect(impact?.status.says.en).toBe('Subscriber 1 is down. Without a subscription, the broker keeps no copy.')
+})
+
+test('a follower that is cut off is not said to be up to date', async () => {
+  const lines = [
+    'partition f1 | leader,f2,client,monitor at 1s',
+    'ask client put x=8 at 1.1s',
+    'delay +400ms on leader->f2 from 2s',
+  ]
+  const impact = await reportImpact(...(await runOf('leader-follower', lines, 8, { requestRate: 0 })))
+  expect(impact?.status.says.en).toBe('Server B is cut off, and the link from Server A to Server C is slow.')
 })

@@ -346,7 +346,6 @@ function findFollowerTrouble(cluster: Cluster): Ruling | undefined {
   return explain({ level: 'behind', cause }, settings.readFromLeader ? undefined : risk)
 }
 
-const UP_TO_DATE = { en: 'For now, no follower is behind.', fr: 'Pour l’instant, aucun follower n’est en retard.' }
 const FALSE_ALARM = {
   en: 'Missed heartbeats can make @monitor replace a healthy leader.',
   fr: 'Faute de heartbeats, @monitor peut remplacer un leader qui fonctionne.',
@@ -361,7 +360,7 @@ function findStrained(cluster: Cluster, out: LocalizedText | undefined): Ruling 
     .sort((a, b) => lagOf(cluster, b) - lagOf(cluster, a))
   const lag = describeLag(cluster, last)
   if (onRequests) return counting(describeStrain(onRequests, out), onLog && lag && toSentence(lag))
-  if (onLog) return explain({ level: 'behind', cause: describeStrain(onLog, out) }, lag ? toSentence(lag) : UP_TO_DATE)
+  if (onLog) return explain({ level: 'behind', cause: describeStrain(onLog, out) }, lag && toSentence(lag))
   return findOffPathStrain(cluster, out, { hops: roundTrips(['monitor'], [leader]), risk: FALSE_ALARM })
 }
 
