@@ -96,6 +96,13 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
     'With your change, the highest latency is 602 ms instead of 202 ms.',
   ],
   [
+    'that a status is the story’s own',
+    'two-phase-commit/nobody-knows',
+    3,
+    { parameters: { cooperativeTermination: false } },
+    'Your change alters the run, but not its last status. The coordinator reaches every bank, and commits a transfer once all its banks vote yes.',
+  ],
+  [
     'a variant with other operations',
     'logical-clocks/one-order-for-all',
     3,
@@ -124,7 +131,7 @@ test('the answer waits for the election that outlasts the story', async () => {
 
 test('a lasting fault suspends a liveness claim, and is not said to have cured it', async () => {
   const { says } = await tryWhatIf('paxos/dueling-proposers', 3, { fault: 'delay +400ms on learner->* from 298ms' })
-  expect(says.en).toMatch(/^2 proposers are competing\.[^.]+\.$/)
+  expect(says.en).toMatch(/2 proposers are competing\.[^.]+\.$/)
 })
 
 test('only a violation that the sentence names can be explained', async () => {

@@ -40,6 +40,11 @@ const SAME_MESSAGES: LocalizedText = {
   fr: 'Votre modification ne change aucun message ni aucune réponse dans cette exécution.',
 }
 
+const SAME_STATUS: LocalizedText = {
+  en: 'Your change alters the run, but not its last status.',
+  fr: 'Votre modification change l’exécution, mais pas son dernier état.',
+}
+
 const OTHER_REQUESTS: LocalizedText = {
   en: 'This variant does not take the story’s requests, so the two runs cannot be compared.',
   fr: 'Cette variante n’accepte pas les requêtes de l’histoire : les deux exécutions ne sont donc pas comparables.',
@@ -130,7 +135,8 @@ function tellWhatHappened(before: Played, after: Played, pattern: Pattern): Answ
   if (main) return { says: withChange(YOUR_CHANGE, main, other) }
   if (haveSameMessages(before.run, after.run, pattern)) return { says: SAME_MESSAGES }
   const [claim] = after.violated
-  if (!claim) return withStatus(status)
+  // Alone, the story's own status would pass for the effect of the change.
+  if (!claim) return status.en === before.status.says.en ? withStatus(SAME_STATUS, status) : withStatus(status)
   const { en, fr } = quote(claim.title)
   const says = {
     en: `Your change violates no further claim, and ${en} is violated with or without it.`,

@@ -92,7 +92,7 @@ test.for(patterns.map((pattern, turn) => ({ id: pattern.card.id, pattern, turn }
 )
 
 /** What is left of an answer without these says what happened. */
-const LEVEL_OR_NOTE = /[^.]*(?:the system (?:is|ends)|Your change cancels)(?:[^.]|\.\d)*\./gi
+const LEVEL_OR_NOTE = /[^.]*(?:the system (?:is|ends)|Your change cancels|but not its last status)(?:[^.]|\.\d)*\./gi
 
 test.for(patterns.map((pattern, turn) => ({ id: pattern.card.id, pattern, turn })))(
   'a crash in each story of $id is answered with more than a level',
