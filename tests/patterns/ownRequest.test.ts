@@ -2,7 +2,7 @@
 // here backwards from each response, apart from the code that follows the request forwards.
 import { group } from 'd3-array'
 import { describe, expect, test } from 'vitest'
-import { describeOutcome } from '../../src/app/lab/ownRequest/describeOutcome.ts'
+import { describeOutcome, nameRequest } from '../../src/app/lab/ownRequest/describeOutcome.ts'
 import { createRequestFollower } from '../../src/app/lab/ownRequest/followRequest.ts'
 import { findOfferedRequest } from '../../src/app/lab/requests/offeredRequest.ts'
 import type { Pattern, Situation } from '../../src/pattern-api/definePattern.ts'
@@ -13,7 +13,6 @@ import { ringFold } from '../../src/patterns/chord/claims/ringView.ts'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
 import { primer, registry } from '../../src/patterns/registry.ts'
 import { printIntervention } from '../../src/sim/interventions/syntax/print.ts'
-import { describeRequest } from '../../src/sim/interventions/wording/describeRequest.ts'
 import { createWording } from '../../src/sim/interventions/wording/wording.ts'
 import { advanceSnapshot, initialSnapshot } from '../../src/sim/replay/runSnapshot.ts'
 import { createTraceBuffer } from '../../src/sim/replay/traceBuffer.ts'
@@ -37,7 +36,7 @@ function press(pattern: Pattern, spec: Omit<RunSpec, 'untilMs'>) {
   const context = { pattern, variant: run.variant, rules: pattern.impact?.(settings, run.variant) }
   function lineAt(t: number, lang: Language = 'en'): string {
     const wording = createWording(pattern, topology, lang)
-    return `${line && describeRequest(line.operation, line.arguments, wording)}: ${describeOutcome(followed, t, context, wording)}`
+    return `${line && nameRequest(line, wording)}: ${describeOutcome(followed, t, context, wording)}`
   }
   return { line, settings, topology, trace, followed, lineAt }
 }
@@ -152,8 +151,8 @@ test.each([
   [
     'chord',
     [],
-    /^Look up a key, key 54: succeeded after \d+ ms \(owner: n56\)$/,
-    /^Chercher une clé, clé 54: succès après .*n56\)$/,
+    /^Look up a key \(54\): succeeded after \d+ ms \(owner: n56\)$/,
+    /^Chercher une clé \(54\): succès après .*n56\)$/,
   ],
   ['distributed-cache', [], /: succeeded after \d+ ms \(price: €\d+\)$/, /\(prix\s: \d+\s€\)$/],
   ['message-queue', [], /^Send a message: accepted after/, /: requête acceptée après/],

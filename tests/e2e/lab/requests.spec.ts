@@ -240,12 +240,12 @@ test.describe('the user’s request', () => {
       await page.setViewportSize(viewport)
       const lab = await lookUpKey(page)
       const mark = lab.timeline.locator('[data-own-mark]')
-      await expect(requestLine(page)).toHaveText('Look up a key, key 54: waiting')
+      await expect(requestLine(page)).toHaveText('Look up a key (54): waiting')
       await expect(mark).toHaveAttribute('data-own-mark', 'waiting')
       await expect(halos(page)).toHaveCount(1)
 
       await lab.seek(4)
-      const outcome = /^Look up a key, key 54: succeeded after \d+\sms \(owner: n56\)$/
+      const outcome = /^Look up a key \(54\): succeeded after \d+\sms \(owner: n56\)$/
       await expect(requestLine(page)).toHaveText(outcome)
       await expect(requestLine(page)).toBeInViewport({ ratio: 1 })
       await expect(page.locator('[aria-live]', { hasText: outcome })).toBeAttached()
@@ -286,7 +286,7 @@ test.describe('the user’s request', () => {
     await lab.selectTool('crash')
     await lab.node('n1').press('Enter')
     const status = lab.panel.getByRole('region', { name: 'Status' })
-    await expect(status.getByRole('note')).toHaveText(/^Look up a key, key 54: outcome unknown after 100\sms$/)
+    await expect(status.getByRole('note')).toHaveText(/^Look up a key \(54\): outcome unknown after 100\sms$/)
 
     await page.keyboard.press('Control+z')
     await page.keyboard.press('Control+z')

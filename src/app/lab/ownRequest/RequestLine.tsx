@@ -1,12 +1,11 @@
 // One line for the user's latest request, and what has become of it at the playhead.
 import type { ReactNode } from 'react'
 import type { Intervention } from '../../../sim/intervention.ts'
-import { describeRequest } from '../../../sim/interventions/wording/describeRequest.ts'
 import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
 import { RequestMark } from '../../../view/timeline/track/RequestMark.tsx'
 import { useWording } from '../../display/narration/useWording.ts'
 import { useTexts } from '../../ui/i18n/messages.ts'
-import { describeOutcome } from './describeOutcome.ts'
+import { describeOutcome, nameRequest } from './describeOutcome.ts'
 import { useOwnMark, useOwnRequest } from './ownRequest.ts'
 import css from './RequestLine.module.css'
 import { outcomeTexts } from './texts.ts'
@@ -16,7 +15,7 @@ function useWords(): { readonly name: string; readonly outcome: string } | undef
   const line = useOwnRequest((request) => request.line)
   const outcome = useOwnRequest(({ followed, context }, t) => describeOutcome(followed, t, context, wording))
   if (!line || !outcome) return undefined
-  const name = describeRequest(line.operation, line.arguments, wording) + outcomeTexts[wording.lang].colon
+  const name = nameRequest(line, wording) + outcomeTexts[wording.lang].colon
   return { name, outcome: keepUnitsWithNumbers(outcome) }
 }
 

@@ -1,13 +1,24 @@
-// What has become of the user's request: "succeeded after 540 ms (owner: n56)".
+// The words of the line about the user's request: "Look up a key (54): succeeded after 540 ms (owner: n56)".
 import { markOfEnded } from '../../../impact/status/requestLog.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Mark, StatusRules } from '../../../pattern-api/status.ts'
-import type { Wording } from '../../../sim/interventions/wording/wording.ts'
+import { printValue } from '../../../sim/interventions/syntax/values.ts'
+import { describeRequest } from '../../../sim/interventions/wording/describeRequest.ts'
+import { formOf, type Wording } from '../../../sim/interventions/wording/wording.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import { resolveMentions } from '../../../text/mentions.ts'
 import { describeReason, describeRefusal } from './describeFailure.ts'
-import type { FollowedRequest } from './followRequest.ts'
+import type { Ask, FollowedRequest } from './followRequest.ts'
 import { outcomeTexts } from './texts.ts'
+
+/** A title that already names the only argument is followed by its value alone. */
+export function nameRequest({ operation, arguments: args }: Ask, wording: Wording): string {
+  const title = formOf(operation, wording.operations)?.title
+  const [only, ...others] = args
+  if (only && others.length === 0 && title?.en.endsWith(` a ${only[0]}`))
+    return `${title[wording.lang]} (${printValue(only[1])})`
+  return describeRequest(operation, args, wording)
+}
 
 export interface OutcomeContext {
   readonly pattern: Pattern
