@@ -9,6 +9,7 @@ import state1_2_0 from './browserState/1.2.0.json' with { type: 'json' }
 import state1_3_0 from './browserState/1.3.0.json' with { type: 'json' }
 import state1_4_0 from './browserState/1.4.0.json' with { type: 'json' }
 import state1_5_0 from './browserState/1.5.0.json' with { type: 'json' }
+import state1_6_0 from './browserState/1.6.0.json' with { type: 'json' }
 import state5a7d3795 from './browserState/5a7d3795.json' with { type: 'json' }
 import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
@@ -223,7 +224,14 @@ test('the challenge that an adjusted fault solved in 1.5.0 opens, with the fault
   })
 })
 
-const historyEntries = [state1_0_0, state1_1_0, state1_2_0, state5a7d3795, state1_4_0, state1_5_0]
+test('the run of a curve’s point in 1.6.0 opens with its title, on its result', async () => {
+  expect(await parseSession(state1_6_0.localStorage['faultline.last'], loadPattern)).toMatchObject({
+    playheadUs: 60_000_000,
+    excerpt: { title: 'Timeout: 300\u00a0ms' },
+  })
+})
+
+const historyEntries = [state1_0_0, state1_1_0, state1_2_0, state5a7d3795, state1_4_0, state1_5_0, state1_6_0]
   .flatMap(({ sessionStorage }) => Object.entries<string>(sessionStorage))
   .filter(([key]) => key.startsWith('faultline.entry.'))
 
