@@ -18,7 +18,7 @@ import type { LocalizedText } from '../text/localizedText.ts'
 import { holdBack, isClientLink, type Opening, openLink } from './lateMessage.ts'
 import { spareClientLinks } from './spareClientLinks.ts'
 import type { Rule } from './tactic.ts'
-import { type LoadedTarget, loadTarget, type SearchTarget } from './target.ts'
+import { isDraft, type LoadedTarget, loadTarget, type SearchTarget } from './target.ts'
 import { targetedFault } from './targetedFault.ts'
 import { createTriggerReader, NEAR_MISS, type Trigger } from './triggers.ts'
 
@@ -121,12 +121,17 @@ export async function runAttempt({ rules, ...target }: Attempt): Promise<Attempt
   }
 }
 
-/** For a learner's program, an error or a message storm is as much a counterexample as a violation is. */
+/** An error in a learner's program or in a draft is as much a counterexample as a violation is. So is a program's message storm. */
 function findProgramFailure(run: Run, pattern: Pattern, { trace, topology }: Simulation): AttemptResult['violation'] {
   const last = trace.at(-1)
-  return run.program !== undefined && last?.type === 'limit'
-    ? { at: last.t, why: describeStop(last, run, pattern, topology), isProgramError: true }
-    : null
+  if (last?.type !== 'limit') return null
+  const failure = (why: LocalizedText) => ({ at: last.t, why, isProgramError: true as const })
+  if (run.program !== undefined) return failure(describeStop(last, run, pattern, topology))
+  if (last.limit !== 'machine' || !isDraft(run)) return null
+  return failure({
+    en: `The node “${last.node}” stops the run with an error: ${last.detail}`,
+    fr: `Le nœud «\u202f${last.node}\u202f» arrête l’exécution par une erreur\u202f: ${last.detail}`,
+  })
 }
 
 interface Adversary {

@@ -18,6 +18,7 @@ import { enFormat, frFormat } from '../text/interfaceFormats.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { Violation } from './attempt.ts'
 import type { SearchProgress } from './search.ts'
+import { isDraft } from './target.ts'
 
 /**
  * Returns a run that ends soon after the violation, with `why` as a note at the time of the violation. The run no
@@ -61,6 +62,11 @@ export function describeViolationCause(
       en: 'A correct program satisfies the claim in this run, so this program has a bug.',
       fr: 'Un programme correct respecte la propriété dans cette exécution. Celui-ci contient donc un bug.',
     }
+  if (isGuaranteed && isDraft(run))
+    return {
+      en: 'Either the draft has a bug, or its claim promises too much.',
+      fr: 'Soit le brouillon contient un bug, soit sa propriété promet trop.',
+    }
   if (isGuaranteed)
     return {
       en: 'The claim is guaranteed in this run, so you have found a bug in Faultline. Please report it, with the link.',
@@ -103,17 +109,12 @@ function describeEmptySearch({ tried, withinAssumptions, cutShort }: SearchProgr
   const runs = countRuns(tried)
   const shortRuns = countRuns(cutShort)
   const meaning =
-    pattern.card.id === DESIGN_ID || (pattern.forProgram && withinAssumptions === tried)
+    pattern.card.id === DESIGN_ID || withinAssumptions === tried
       ? { en: 'A search is not a proof, though.', fr: 'Une recherche ne constitue toutefois pas une preuve.' }
-      : withinAssumptions === tried
-        ? {
-            en: 'This is expected, because the claim is guaranteed under these conditions. A search is not a proof, though.',
-            fr: 'C’est normal, car la propriété est garantie dans ces conditions. Une recherche ne constitue toutefois pas une preuve.',
-          }
-        : {
-            en: 'The claim is not guaranteed under these conditions, so a longer search may find one.',
-            fr: 'La propriété n’étant pas garantie dans ces conditions, une recherche plus longue pourrait en trouver une.',
-          }
+      : {
+          en: 'The claim is not guaranteed under these conditions, so a longer search may find one.',
+          fr: 'La propriété n’étant pas garantie dans ces conditions, une recherche plus longue pourrait en trouver une.',
+        }
   const limit =
     cutShort > 0
       ? {

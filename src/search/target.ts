@@ -1,5 +1,6 @@
 // Defines the claim that a search tries to violate, and which schedules of faults it may try.
 
+import { drafts } from '../drafts/drafts.ts'
 import { knownCounterexample } from '../pattern-api/claimLookups.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultIn } from '../pattern-api/faultActions.ts'
@@ -107,3 +108,5 @@ export function withoutFaults(run: Run, pattern: Pattern, claim: Claim): Run {
     pattern,
   )
 }
+
+export const isDraft = ({ pattern }: Run): boolean => drafts.some(({ id }) => id === pattern)

@@ -89,6 +89,7 @@ describe('the new draft', () => {
   const protocol = `src/drafts/${DRAFT}/protocol.ts`
   const checkDraft = `node --import tsx tests/patterns/checkDraft.ts ${DRAFT}`
   const searchDraft = `node --import tsx tests/patterns/searchDraft.ts ${DRAFT}`
+  const explore = `npm run -s sim -- explore ${DRAFT} --claim increasing-tickets --budget 50`
   const sweep = `npm run -s sim -- check ${DRAFT} --runs 50`
 
   test('violates its claim in its situation, and in no random run', () => {
@@ -106,7 +107,7 @@ describe('the new draft', () => {
     expect(run(replay).output).toMatch(/✗ +increasing-tickets/)
   })
 
-  test.each([checkDraft, searchDraft, `npm run -s sim -- run ${DRAFT}`])(
+  test.each([checkDraft, searchDraft, explore, `npm run -s sim -- run ${DRAFT}`])(
     'is told by `%s` where it threw',
     (command) => {
       edit(protocol, 'const number = last + 1', "const number = JSON.parse('oops')")

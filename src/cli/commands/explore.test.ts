@@ -22,7 +22,7 @@ test('finds a single partition that gives the bully algorithm two leaders, and p
 test('reports how many runs found no violation, and suggests what to try next', async () => {
   const { code, out } = await runCommand(`${RAFT} --budget 20 --shard 2/4`)
   expect(code).toBe(0)
-  expect(out).toContain('No violation found in 5 runs. This is expected, because the claim is guaranteed')
+  expect(out).toContain('No violation found in 5 runs. A search is not a proof, though.')
   expect(out).toContain('“--set votesOnDisk=off”')
 })
 

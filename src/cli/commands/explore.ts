@@ -222,7 +222,7 @@ interface CounterexampleSummary {
   readonly at: number
   readonly promised: boolean
   readonly why: string
-  /** Null for a learner's program, which only `why` simulates again, because it has a time limit. */
+  /** Null for an error, and for a learner's program, which only `why` simulates again, because it has a time limit. */
   readonly explanation: ViolationReport | null
   readonly shrunkFrom: number
   readonly run: RunFile
@@ -242,7 +242,10 @@ async function summarizeCounterexample(
     at: counterexample.at / US_PER_MS,
     promised: assumptionsHoldIn(run, pattern, claim),
     why,
-    explanation: run.program === undefined ? await reportViolation(run, pattern, claim, counterexample.at) : null,
+    explanation:
+      run.program === undefined && !counterexample.isProgramError
+        ? await reportViolation(run, pattern, claim, counterexample.at)
+        : null,
     shrunkFrom: counterexample.shrunkFrom,
     run: toRunFile(run),
     // No option can express an exercise, a program or a design, so such a run is replayed from its link.
