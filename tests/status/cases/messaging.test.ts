@@ -27,7 +27,7 @@ const CASES: readonly (readonly [RunDescription, RegExp])[] = [
       parameters: { persistence: false, arrivals: 'regular', requestRate: 2 },
       interventions: ['crash broker at 1s', 'restart broker at 1.5s', 'cut broker->sub1 from 1.5s to 5s'],
     },
-    /^degraded: Subscriber 1 is connected, but gets nothing/,
+    /^degraded: The broker has forgotten the subscription of Subscriber 1, which gets nothing/,
   ],
   [
     { pattern: 'message-versioning', variant: 'forward', interventions: ['do c1 upgrade at 1s'] },
