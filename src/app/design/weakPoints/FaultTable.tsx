@@ -159,7 +159,7 @@ function CellButton({ design, cell, previous, chosen, isTabStop, onChoose, onFoc
       {lesserLines.map(
         (line, index) =>
           line && (
-            <span key={index} className={css.outage}>
+            <span key={index} className={css.lesserLine}>
               {text(line)}
             </span>
           ),
