@@ -53,5 +53,6 @@ test('a search can be stopped, finds a counterexample once the safeguard is off,
   await press(searchLabels.start)
   await expect(dialog.getByRole('progressbar', { name: /^[1-9]/ })).toBeVisible()
   await press(searchLabels.stop)
-  await expect(dialog).toContainText('the claim is guaranteed')
+  // Outside the claim's assumptions, it would suggest a longer search instead.
+  await expect(dialog).toContainText('A search is not a proof')
 })
