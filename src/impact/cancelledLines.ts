@@ -1,5 +1,5 @@
-// A fault drops the story's lines that cannot go with it, and a setting those of the nodes that it removes. A difference may
-// only come from their absence, so an answer mentions them.
+// A setting drops the lines of the nodes that it removes. A difference may only come from their absence, so its answer
+// mentions them.
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultIn } from '../pattern-api/faultActions.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'

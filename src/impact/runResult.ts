@@ -2,7 +2,6 @@
 import { isServing, type Level, type Status } from '../pattern-api/status.ts'
 import { quote } from '../runs/why/texts.ts'
 import type { Claim } from '../sim/claim.ts'
-import type { Intervention } from '../sim/intervention.ts'
 import { US_PER_MS } from '../sim/time.ts'
 import { formatDuration } from '../text/durations.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
@@ -15,7 +14,6 @@ import type { StatusChange } from './status/statusHistory.ts'
 /** What a run has come to by `t`. */
 export interface Result {
   readonly t: number
-  readonly faults: readonly Intervention[]
   readonly violated: readonly Claim[]
   /** It leaves out the claims that the run has not tested, and those that its variant does not make. */
   readonly held: readonly Claim[]
@@ -52,7 +50,7 @@ export function listDifferences(before: Result, after: Result): Difference[] {
   return differences.length > 0 ? differences : [compareTroubledTimes(before, after) ?? []].flat()
 }
 
-function findNewViolation(before: Result, after: Result): Difference | undefined {
+export function findNewViolation(before: Result, after: Result): Difference | undefined {
   const claim = after.violated.find((violated) => !before.violated.includes(violated))
   if (!claim) return undefined
   const { en, fr } = quote(claim.title)
@@ -60,12 +58,9 @@ function findNewViolation(before: Result, after: Result): Difference | undefined
   return { clause, kind: 'harm', claim }
 }
 
-/** A further fault is no cure: it only suspends a liveness claim, or shifts the timing that a violation needs. */
 function findKeptClaim(before: Result, after: Result): Difference | undefined {
-  const knownFaults = before.faults.map((fault) => JSON.stringify(fault))
-  const hasNewFault = after.faults.some((fault) => !knownFaults.includes(JSON.stringify(fault)))
   const claim = before.violated.find((one) => after.held.includes(one))
-  if (!claim || hasNewFault) return undefined
+  if (!claim) return undefined
   const { en, fr } = quote(claim.title)
   const clause = { en: `the claim ${en} is no longer violated`, fr: `la propriété ${fr} n’est plus violée` }
   return { clause, kind: 'claimKept' }
@@ -102,6 +97,11 @@ function comparePartials(before: Result, after: Result): Difference | undefined 
   const en: Forms = ['no response is incomplete', '# response is incomplete', '# responses are incomplete']
   const fr: Forms = ['aucune réponse n’est incomplète', '# réponse est incomplète', '# réponses sont incomplètes']
   return kind && { kind, clause: describeCount(is, was, en, fr) }
+}
+
+/** Compares the requests that fail, or else the responses that are incomplete. */
+export function compareBadResponses(before: Result, after: Result): Difference | undefined {
+  return compareFailures(before, after) ?? comparePartials(before, after)
 }
 
 /** Of many requests, a few more or fewer are always on their way at the end. */

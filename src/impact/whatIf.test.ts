@@ -1,39 +1,27 @@
+// The answers to a change of setting or variant. Those to a fault are in tests/patterns/whatIfAnswers.test.ts.
 import { expect, test } from 'vitest'
 import { stepRun } from '../pattern-api/initialRuns.ts'
 import { findStory } from '../pattern-api/prediction.ts'
 import { loadPattern } from '../patterns/loadPattern.ts'
-import { checkRun } from '../runs/checkRun.ts'
 import { twinOf } from '../runs/comparison.ts'
-import { linesInTheWay } from '../runs/linesInTheWay.ts'
-import { parseLine } from '../sim/interventions/syntax/parse.ts'
-import { printIntervention } from '../sim/interventions/syntax/print.ts'
+import { withValidInterventions } from '../runs/validInterventions.ts'
 import type { Settings } from '../sim/run.ts'
 import { describeWhatIf } from './whatIf.ts'
 
 interface Change {
   readonly variant?: string
   readonly parameters?: Settings
-  readonly fault?: string
-  /** The story's lines that the fault makes invalid. */
-  readonly invalid?: readonly string[]
 }
 
 /** `step` counts from 1. */
-async function tryWhatIf(path: string, step: number, { fault, invalid = [], parameters = {}, ...change }: Change) {
+async function tryWhatIf(path: string, step: number, { parameters = {}, ...change }: Change) {
   const [patternId = '', storyId] = path.split('/')
   const pattern = await loadPattern(patternId)
   const walkthrough = findStory(pattern, storyId)
   if (!pattern || !walkthrough) throw new Error(`There is no story ${path}.`)
   const story = stepRun(pattern, walkthrough, step - 1)
-  const added = (fault ? [parseLine(fault)] : []).flatMap((line) => (line.ok ? line.intervention : []))
-  const dropped = [...linesInTheWay(story.interventions, added, []).map(printIntervention), ...invalid]
-  const interventions = [...story.interventions.filter((line) => !dropped.includes(printIntervention(line))), ...added]
-  const run = { ...twinOf(story, { ...change, parameters }, pattern), interventions }
-  expect([added.length, checkRun(run, pattern)]).toEqual([fault ? 1 : 0, []])
-  const outcome = describeWhatIf(story, run, pattern)
-  // The page extends the run, and asks again.
-  expect(describeWhatIf(story, { ...run, until: outcome.until }, pattern)).toEqual(outcome)
-  return { ...outcome, isExtended: outcome.until > story.until }
+  const run = twinOf(story, { ...change, parameters }, pattern)
+  return describeWhatIf(story, withValidInterventions(run, pattern), pattern)
 }
 
 const REPLICATION = 'leader-follower/saved-but-not-everywhere'
@@ -45,13 +33,6 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
     4,
     { variant: 'sync' },
     'With your change, the claim “Durability across failover” is no longer violated, but 4 requests succeed instead of 5.',
-  ],
-  [
-    'a violation that the story has too',
-    REPLICATION,
-    4,
-    { fault: 'partition leader | client,f1,f2,monitor at 1170ms' },
-    'Your change violates no further claim, and “Durability across failover” is violated with or without it.',
   ],
   [
     'a recovery that no longer happens, instead of the story’s own lost write',
@@ -82,20 +63,6 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
     'With your change, the median latency is 100 ms instead of 701 ms.',
   ],
   [
-    'that the leader’s crash still loses writes if a follower is slow',
-    REPLICATION,
-    4,
-    { fault: 'delay +400ms on f2->* from 1170ms' },
-    'Your change violates no further claim, and “Durability across failover” is violated with or without it.',
-  ],
-  [
-    'that a slow leader does not cure stale reads',
-    REPLICATION,
-    1,
-    { fault: 'delay +400ms on leader->* from 395ms' },
-    'With your change, the highest latency is 602 ms instead of 202 ms.',
-  ],
-  [
     'that a status is the story’s own',
     'two-phase-commit/nobody-knows',
     3,
@@ -113,25 +80,9 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
   expect((await tryWhatIf(story, step, change)).says.en.replace(/\s/g, ' ')).toBe(says)
 })
 
-test('the sentence names the story’s lines that could not go with the fault', async () => {
-  const { says } = await tryWhatIf(REPLICATION, 4, {
-    fault: 'crash leader at 1170ms',
-    invalid: ['crash leader at 1.19s'],
-  })
-  expect(says.en).toMatch(/\. Your change cancels the story’s crash and restart of Server A\.$/)
-  expect(says.fr).toMatch(/modification annule le crash et le redémarrage du serveur A que prévoyait l’histoire\.$/)
-})
-
-test('the answer waits for the election that outlasts the story', async () => {
-  const outcome = await tryWhatIf('consensus/how-raft-works', 10, { fault: 'crash s2 at 1140ms' })
-  expect(outcome).toMatchObject({ isExtended: true, tellsStatus: true })
-  expect(outcome.says.en).toMatch(/^s\d is the new leader, with 3 of 5 servers\./)
-  expect(outcome.says.fr).toMatch(/^s\d est le nouveau leader/)
-})
-
-test('a lasting fault suspends a liveness claim, and is not said to have cured it', async () => {
-  const { says } = await tryWhatIf('paxos/dueling-proposers', 3, { fault: 'delay +400ms on learner->* from 298ms' })
-  expect(says.en).toMatch(/2 proposers are competing\.[^.]+\.$/)
+test('the sentence names the story’s lines on a node that a setting removes', async () => {
+  const { says } = await tryWhatIf('consensus/how-raft-works', 10, { parameters: { nodes: 3 } })
+  expect(says.en).toMatch(/\. Your change cancels 4\sfaults and 2\srepairs of the story\.$/)
 })
 
 test('only a violation that the sentence names can be explained', async () => {

@@ -1,23 +1,25 @@
 // Says what a “what if?” or a setting has changed, by simulating the run with and without it up to the same instant.
 // Times are in µs.
 import type { Pattern } from '../pattern-api/definePattern.ts'
+import { isFaultIn } from '../pattern-api/faultActions.ts'
 import type { Status } from '../pattern-api/status.ts'
-import { UNTIL_MAX_US } from '../runs/checkRun.ts'
 import { fullTrace } from '../runs/fullTrace.ts'
+import { baselineOf, findTakeOverTime, listOwnLines } from '../runs/storyScript.ts'
 import { accountIn } from '../runs/why/account.ts'
 import { quote } from '../runs/why/texts.ts'
+import type { Claim } from '../sim/claim.ts'
 import { startTime } from '../sim/intervention.ts'
 import type { Run } from '../sim/run.ts'
-import { US_PER_MS, US_PER_S } from '../sim/time.ts'
 import { formatDuration } from '../text/durations.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { joinSentences, toSentence } from '../text/sentences.ts'
 import { countLines, findCancelledLines, nameStoryLines } from './cancelledLines.ts'
-import { faultsUntil } from './faults.ts'
+import { type Consequence, findConsequences } from './consequences.ts'
 import { createObserver } from './observer.ts'
 import { summarizeRequests } from './requestSummary.ts'
-import { type Difference, listDifferences, type Result } from './runResult.ts'
+import { compareBadResponses, type Difference, findNewViolation, listDifferences, type Result } from './runResult.ts'
 import { haveSameMessages } from './sameMessages.ts'
+import { findSettledEnd } from './settledEnd.ts'
 
 export interface WhatIfOutcome {
   readonly says: LocalizedText
@@ -27,6 +29,8 @@ export interface WhatIfOutcome {
   readonly claim?: string | undefined
   /** Set if it includes the sentence of the status. */
   readonly tellsStatus?: true
+  /** The events that a fault or a repair has led to, in order of time. */
+  readonly consequences?: readonly Consequence[]
   /** Set if a setting alters no message. */
   readonly isIdle?: true
 }
@@ -52,14 +56,22 @@ const OTHER_REQUESTS: LocalizedText = {
 
 const RUN_CHANGES: LocalizedText = { en: 'The run changes.', fr: 'L’exécution change.' }
 
-/** `run` is an edited version of `story`, and may be longer. */
+/** Answers a “what if?”. `run` is an edited version of `story`, and may be longer. */
 export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOutcome {
-  const until = findSettledEnd(story, run, pattern)
+  const hasTakenOver = findTakeOverTime(story, run, pattern) !== undefined
+  const until = findSettledEnd(story, run, pattern, { awaitsRequests: hasTakenOver })
   const after = play({ ...run, until }, pattern)
-  const before = play({ ...story, until: after.t }, pattern)
-  if (run.variant !== story.variant && before.takesRequests && !after.takesRequests)
+  const playAsLong = (other: Run) => play({ ...other, until: after.t }, pattern)
+  if (run.variant !== story.variant && !after.takesRequests && playAsLong(story).takesRequests)
     return { says: OTHER_REQUESTS, until: run.until }
-  const answer = tellWhatHappened(before, after, pattern)
+  if (hasTakenOver) {
+    const before = playAsLong(baselineOf(story, run, pattern))
+    const own = listOwnLines(story, run, pattern)
+    const hasFault = own.some(({ line, t }) => isFaultIn(pattern, line) && t === startTime(line))
+    const consequences = findConsequences(before.run, after.run, pattern, own)
+    return { ...answerTakeOver(before, after, pattern, hasFault), until, consequences }
+  }
+  const answer = answerChange(playAsLong(story), after, pattern)
   const cancelled = findCancelledLines(story, run)
   if (cancelled.length === 0) return { ...answer, until }
   const { en, fr } = nameStoryLines(cancelled, story, pattern)
@@ -67,7 +79,7 @@ export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOu
   return { ...answer, until, says: joinSentences([answer.says, note]) }
 }
 
-/** It stands beside the setting and the status, so it is short. `setting` names the edit: "100 ms instead of 800 ms". */
+/** Returns one short sentence on what a setting has changed. `setting` names the edit: "100 ms instead of 800 ms". */
 export function describeNewSetting(original: Run, run: Run, pattern: Pattern, setting: LocalizedText): WhatIfOutcome {
   const after = play(run, pattern)
   const before = play({ ...original, until: after.t }, pattern)
@@ -85,25 +97,24 @@ export function describeNewSetting(original: Run, run: Run, pattern: Pattern, se
   return { says: withChange(cancelled.length > 0 ? cancelling : setting, main, other), until }
 }
 
-/** How long a system may take to settle, after the story's end and the user's last line. */
-const SETTLING_US = 10 * US_PER_S
-/** The run goes on for this long after the last change of level, so that it can be seen. */
-const AFTERMATH_US = 200 * US_PER_MS
-
-/** Returns an end that is past the last change of level in that time. It does not move once the run has been extended. */
-function findSettledEnd(story: Run, run: Run, pattern: Pattern): number {
-  const until = Math.min(Math.max(story.until, ...run.interventions.map(startTime)) + SETTLING_US, UNTIL_MAX_US)
-  if (until <= run.until) return run.until
-  const longer = { ...run, until }
-  const { changes } = createObserver(longer, pattern)(longer, until).history
-  const last = changes.findLast(({ level }, index) => {
-    const former = changes[index - 1]?.level
-    return level && former && level !== former
-  })
-  return last && last.t > run.until ? Math.min(last.t + AFTERMATH_US, until) : run.until
+/** Answers the user's faults and repairs with a new violation or the final status, and at most one count. */
+function answerTakeOver(before: Played, after: Played, pattern: Pattern, hasFault: boolean): Answer {
+  const { level, says } = after.status
+  const difference = level === 'stopped' ? undefined : compareBadResponses(before, after)
+  const count = difference && !(hasFault && difference.kind === 'gain') && toSentence(difference.clause)
+  const claim = findNewViolation(before, after)?.claim
+  if (claim) return { says: joinSentences([tellViolation(claim, after.run, pattern), count]), claim: claim.id }
+  const isSame = level === before.status.level && says.en === before.status.says.en
+  if (isSame && haveSameMessages(before.run, after.run, pattern)) return { says: SAME_MESSAGES }
+  const status = isSame && level !== 'working' ? withOrWithout(says) : says
+  return { says: joinSentences([status, count]), tellsStatus: true }
 }
 
-/** A gain is never told without its price, nor a violation without the one that it replaces. */
+function withOrWithout({ en, fr }: LocalizedText): LocalizedText {
+  return { en: `With or without your change: ${en}`, fr: `Avec ou sans votre modification\u202f: ${fr}` }
+}
+
+/** Returns the most telling difference, and another: a gain is never told without its price, nor a violation without the one that it replaces. */
 function pickDifferences(
   before: Result,
   after: Result,
@@ -120,13 +131,13 @@ function withChange(change: LocalizedText, { clause }: Difference, other?: Diffe
   }
 }
 
-/** A class has met neither the claims' names nor the levels, so a violation and the status speak for themselves. */
-function tellWhatHappened(before: Played, after: Played, pattern: Pattern): Answer {
+/** Answers a change that keeps the script. A class knows neither claims nor levels by name, so both get their sentence. */
+function answerChange(before: Played, after: Played, pattern: Pattern): Answer {
   const [main, other] = pickDifferences(before, after)
   const withStatus = (...sentences: LocalizedText[]): Answer => ({ says: joinSentences(sentences), tellsStatus: true })
   const status = after.status.says
   if (main?.claim) {
-    const { what } = accountIn(after.run, pattern, fullTrace(after.run, pattern), main.claim)
+    const what = tellViolation(main.claim, after.run, pattern)
     return { says: joinSentences([what, other && toSentence(other.clause)]), claim: main.claim.id }
   }
   if (main?.compares === 'statuses') return withStatus(status)
@@ -145,6 +156,10 @@ function tellWhatHappened(before: Played, after: Played, pattern: Pattern): Answ
   return { says, claim: claim.id }
 }
 
+function tellViolation(claim: Claim, run: Run, pattern: Pattern): LocalizedText {
+  return accountIn(run, pattern, fullTrace(run, pattern), claim).what
+}
+
 interface Played extends Result {
   readonly run: Run
   readonly takesRequests: boolean
@@ -156,7 +171,6 @@ function play(run: Run, pattern: Pattern): Played {
   return {
     run,
     t,
-    faults: faultsUntil(run, pattern, t),
     violated: pattern.claims.filter(({ id }) => violated.includes(id)),
     held: pattern.claims.filter(({ id }) => held.includes(id)),
     status: history.statusAt(t) as Status,

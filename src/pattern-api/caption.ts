@@ -33,8 +33,17 @@ export interface Caption<State = unknown> {
 
 export interface Captions<State = unknown, T extends TraceTypes = TraceTypes> {
   readonly start: State
-  /** Returns the next state without mutating the given one. `id` is the trace event's id. */
-  next(state: State, event: TraceEvent<T>, emit: (caption: Caption<State>) => void, id: number): State
+  /**
+   * Returns the next state without mutating the given one. `id` is the trace event's id. `definePattern` gives `emitRaw`
+   * each of the pattern's own captions, with its mentions unresolved, before `once` or `series` hides any.
+   */
+  next(
+    state: State,
+    event: TraceEvent<T>,
+    emit: (caption: Caption<State>) => void,
+    id: number,
+    emitRaw?: (caption: Caption) => void,
+  ): State
 }
 
 /** Passes a caption on from a fold to the one that contains it. `partOf` finds the inner fold's state. */

@@ -49,7 +49,7 @@ export function withDefaultCaptions(patternCaptions: Captions | undefined, subje
     down: [],
     endings: [],
   }
-  const next: Captions<CaptionState>['next'] = (before, event, emit, id) => {
+  const next: Captions<CaptionState>['next'] = (before, event, emit, id, emitRaw) => {
     const isPartOfDamage =
       event.type === 'node.crashed' && before.damage?.node === event.node && before.damage.t === event.t
     const damage =
@@ -63,6 +63,7 @@ export function withDefaultCaptions(patternCaptions: Captions | undefined, subje
           // A crash ends its node's operations, which the pattern would blame on a timeout.
           if (event.type === 'operation.completed' && down.includes(event.client)) return
           if (isPartOfDamage) return
+          emitRaw?.(caption)
           const { once, series, says } = caption
           const isSameSeries = series !== undefined && series === latest?.series
           if (isSameSeries || (once !== undefined && usedKeys.has(once))) {

@@ -1,6 +1,6 @@
 // Finds the operator actions that a pattern's roles declare to be faults.
 import type { Intervention } from '../sim/intervention.ts'
-import { isFault } from '../sim/interventionCategory.ts'
+import { categoryOf, isFault } from '../sim/interventionCategory.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { Pattern } from './definePattern.ts'
 
@@ -12,4 +12,8 @@ export function describeFaultAction(line: Intervention, { roles }: Pattern): Loc
 
 export function isFaultIn(pattern: Pattern, line: Intervention): boolean {
   return isFault(line) || describeFaultAction(line, pattern) !== undefined
+}
+
+export function isFaultOrRepairIn(pattern: Pattern, line: Intervention): boolean {
+  return isFaultIn(pattern, line) || categoryOf(line) === 'repair'
 }

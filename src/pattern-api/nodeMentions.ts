@@ -48,7 +48,13 @@ export function withNodeNames<P extends PatternWithMentions>(pattern: P): P {
 function resolveCaptions({ start, next }: Captions, nodes: readonly NodeSpec[]): Captions {
   return {
     start,
-    next: (state, event, emit, id) =>
-      next(state, event, (caption) => emit({ ...caption, says: resolveMentions(caption.says, { nodes }) }), id),
+    next: (state, event, emit, id, emitRaw) =>
+      next(
+        state,
+        event,
+        (caption) => emit({ ...caption, says: resolveMentions(caption.says, { nodes }) }),
+        id,
+        emitRaw,
+      ),
   }
 }

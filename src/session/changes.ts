@@ -6,7 +6,7 @@ import { isSameUpToEnd } from '../runs/situationOf.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import { groupDiskLosses, type LineGroup } from '../sim/interventions/diskLoss.ts'
 import type { ParameterValue, Run, Settings } from '../sim/run.ts'
-import { type Edit, newInterventions, setParameter, setVariant } from './edits.ts'
+import { type Edit, newInterventions, removeLines, setParameter, setVariant } from './edits.ts'
 
 export type Change = { readonly revert: Edit } & (
   | { readonly kind: 'variant' | 'seed' }
@@ -59,16 +59,7 @@ function listLines(opened: Run, run: Run): Change[] {
   const added = groupLines(
     own.toSorted((a, b) => startTime(a) - startTime(b)),
     run,
-  ).map(
-    ({ main, lines }): Change => ({
-      kind: 'added',
-      line: main,
-      revert: (current) => ({
-        ...current,
-        interventions: current.interventions.filter((line) => !lines.includes(line)),
-      }),
-    }),
-  )
+  ).map(({ main, lines }): Change => ({ kind: 'added', line: main, revert: removeLines(lines) }))
   const lines = newInterventions(run, opened)
   const revert: Edit = (current) => ({ ...current, interventions: [...opened.interventions, ...own] })
   return lines.length > 0 ? [...added, { kind: 'removed', lines, revert }] : added

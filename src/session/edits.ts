@@ -24,6 +24,11 @@ export function removeIntervention(index: number): Edit {
   return (run) => ({ ...run, interventions: run.interventions.filter((_, i) => i !== index) })
 }
 
+export function removeLines(lines: readonly Intervention[]): Edit {
+  return (run) =>
+    lines.length > 0 ? { ...run, interventions: run.interventions.filter((line) => !lines.includes(line)) } : run
+}
+
 /** Inserts the note before the first one with a later time. A note without a time goes last. */
 export function addNote(note: Note): Edit {
   return withNotes((notes) => {

@@ -23,9 +23,7 @@ import type { RunEvent } from './runEvents.ts'
 export interface WhatIf {
   /** The step that the run was taken from, and that comes back afterwards. */
   readonly stepRef: StepRef
-  /** The step's own run. */
-  readonly story: Run
-  /** The claims that it was seen to violate, before or after the instant on screen. */
+  /** The claims that the step's own run was seen to violate, before or after the instant on screen. */
   readonly violatedInStory: readonly string[]
   /** What the step leaves out of its picture. */
   readonly hides?: readonly string[] | undefined
@@ -36,6 +34,8 @@ export interface Opening {
   readonly atUs: number
   readonly speed: number | 'auto'
   readonly playing: boolean
+  /** The run of the story's step that was opened. It stays in a “what if?”, and once the user has taken control. */
+  readonly story?: Run | undefined
   /** True if the user's first fault may stop the script of a situation. It never does in a run that someone has sent. */
   readonly allowsTakeOver: boolean
   readonly whatIf?: WhatIf | undefined

@@ -11,6 +11,7 @@ import { checkRun, type RunProblem } from '../runs/checkRun.ts'
 import { type Comparison, twinOf } from '../runs/comparison.ts'
 import { loadDesign } from '../runs/designOfRun.ts'
 import { situationOf } from '../runs/situationOf.ts'
+import { findStoppedLines } from '../runs/storyScript.ts'
 import { loadStoryPattern } from '../runs/walkthroughs/loadStoryPattern.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import { findIgnoredCommands } from '../sim/interventions/ignoredCommands.ts'
@@ -172,7 +173,15 @@ function createOpener({ get, set, bridge, branches, load }: ActionContext) {
       exercise,
       ...NO_NOTICES,
       runEvent: { kind: 'opened' },
-      opening: { atUs, speed, playing, allowsTakeOver, whatIf, excerpt },
+      opening: {
+        atUs,
+        speed,
+        playing,
+        allowsTakeOver,
+        whatIf,
+        excerpt,
+        story: walkthrough || whatIf ? run : undefined,
+      },
       walkthrough,
       why,
       ...comparisonState(comparison),
@@ -285,19 +294,22 @@ function createEditActions({ get, set, branches }: ActionContext): Pick<SessionA
     if (!before || !pattern) return []
     const after = edit(before)
     if (after === before) return []
+    // Moving a line has no `atUs` and adds nothing, so it leaves a story's script alone.
+    const effectUs = atUs ?? edits.lastAddedTime(before, after)
+    const story = effectUs !== undefined && !walkthrough && opening.story
+    const stopped = story ? findStoppedLines(story, before, after, pattern) : []
     // An edited run belongs to this engine version, whichever version made the original.
-    const validation = edits.validateEdit(before, { ...after, engine: ENGINE }, pattern)
+    const validation = edits.validateEdit(before, { ...edits.removeLines(stopped)(after), engine: ENGINE }, pattern)
     if ('problems' in validation) return validation.problems
     const { run: edited, dropped } = validation
     if (isSameRun(edited, before)) return []
     const ignored = describeIgnoredCommand(edits.newInterventions(before, edited), { ...get(), run: edited })
-    const effectUs = atUs ?? edits.lastAddedTime(before, edited)
     // A walkthrough step keeps the duration that it was written for, and so does a situation that the edit leads to.
     const keepsLength = effectUs === undefined || ignored || walkthrough || situationOf(edited, pattern)
     const run = keepsLength ? edited : extendRunAfter(effectUs, edited, pattern, origin?.situation)
-    // The sentence that ends a “what if?” says what it has dropped.
+    // A “what if?” says itself what it has dropped.
     if (dropped.length > 0 && !opening.whatIf) void announceDropped(dropped, pattern, get().topology)
-    branches.edit(run, stopsScript)
+    branches.edit(run, stopsScript || stopped.length > 0)
     if (ignored) set({ toast: ignored })
     return []
   }
@@ -320,10 +332,7 @@ function createEditActions({ get, set, branches }: ActionContext): Pick<SessionA
     addInterventions(...added) {
       const { comparison, pattern } = get()
       const cancelled = linesTakenOver(added, get())
-      const add: edits.Edit = (run) => {
-        const interventions = run.interventions.filter((line) => !cancelled.includes(line))
-        return edits.addInterventions(...added)({ ...run, interventions })
-      }
+      const add: edits.Edit = (run) => edits.addInterventions(...added)(edits.removeLines(cancelled)(run))
       // The run may end up with fewer lines, so the time of the edit cannot be inferred.
       const atUs = added.length > 0 ? Math.max(...added.map(startTime)) : undefined
       const apply = (edit: edits.Edit) => applyEdit(edit, atUs, cancelled.length > 0)

@@ -110,16 +110,6 @@ describe('the user’s first fault', () => {
     }
   })
 
-  test('is added to the script of a story in a “what if?”, which only loses the lines that cannot go with it', async () => {
-    const { session, pattern, lines } = await start(opening)
-    const story = { ...situationRun(pattern, opening), seed: 99 }
-    await session().open(story, { whatIf: { stepRef: { id: 'story', step: 1 }, story, violatedInStory: [] } })
-    session().addInterventions(crashAt(1_000_000))
-    expect(lines()).toEqual([...SCRIPT, 'crash n2 at 1s'])
-    session().addInterventions({ ...crashAt(500_000), node: 'n1' })
-    expect(lines()).toEqual(['crash n2 at 1s', 'crash n1 at 500ms'])
-  })
-
   test('stops the script of a situation that a lesson links to', async () => {
     const { useSession, session, pattern, load, lines } = await start(opening)
     await openLink(useSession, `#/${pattern.card.id}?situation=opening&end`, { load })

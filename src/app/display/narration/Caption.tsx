@@ -4,6 +4,7 @@
 // and so does the headline of a violation, or a step of its explanation.
 
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
 import { narrateFault } from '../../../pattern-api/narrateFault.ts'
 import type { Status } from '../../../pattern-api/status.ts'
 import { captionAt, readingTimeOf, type TimedCaption } from '../../../session/playback/captionFold.ts'
@@ -33,7 +34,7 @@ import { formatCaption } from './formatCaption.ts'
 import { LastEvent } from './LastEvent.tsx'
 import { narrationTexts } from './texts.ts'
 import { useVariantTitle } from './useVariantTitle.ts'
-import { useChangedStory, useSettledOutcome } from './whatIfOutcome.ts'
+import { useChangedStory, useWhatIfAnswer } from './whatIfOutcome.ts'
 
 type Props = Omit<NarrationContext, 'm'>
 type ShownCaption = Omit<TimedCaption, 'index' | 'transitUs'>
@@ -44,7 +45,7 @@ const STATUS_MIN_S = 3
 /** `runName` is that of the open run, if another is drawn beside it. */
 export function Caption({ pattern, topology, runName }: Props & { readonly runName?: string }) {
   const whatIf = useChangedStory(pattern)
-  const outcome = useSettledOutcome(whatIf)
+  const outcome = useWhatIfAnswer(whatIf)
   // A “what if?” has its sentence however the playhead got to its end.
   const isWhatIfOver = useAtPlayhead(({ t }) => whatIf !== null && t >= whatIf.run.until)
   const concluded = usePlayback((playback) => playback.concluded) ?? (isWhatIfOver ? 'end' : null)
@@ -57,12 +58,12 @@ export function Caption({ pattern, topology, runName }: Props & { readonly runNa
       <div aria-live="polite">
         {concluded && <Conclusion concluded={concluded} whatIf={outcome} runName={runName} onLeave={keepFocus} />}
       </div>
-      {!concluded && <CurrentCaption pattern={pattern} topology={topology} isStoryChanged={whatIf !== null} />}
+      {!concluded && <CurrentCaption pattern={pattern} topology={topology} whatIf={outcome} />}
     </div>
   )
 }
 
-function CurrentCaption({ pattern, topology, isStoryChanged }: Props & { readonly isStoryChanged: boolean }) {
+function CurrentCaption({ pattern, topology, whatIf }: Props & { readonly whatIf: WhatIfOutcome | 'pending' | null }) {
   const violatedInStory = useSession(({ opening }) => opening.whatIf?.violatedInStory)
   const step = useShownStep((shown) => shown.step)
   const explainedClaim = useSession(({ why }) => why?.claim)
@@ -75,7 +76,8 @@ function CurrentCaption({ pattern, topology, isStoryChanged }: Props & { readonl
     const explained = headlines().find(({ claim, t }) => claim === explainedClaim && t === caption.t)
     if (explained) return <Headline says={explained.says} />
     // Its account would present the story's own violation as the result of the user's change.
-    const isOwn = isStoryChanged && violatedInStory?.includes(caption.claim)
+    const isCaused = whatIf !== 'pending' && whatIf?.consequences && whatIf.claim === caption.claim
+    const isOwn = whatIf && !isCaused && violatedInStory?.includes(caption.claim)
     const repeated = isOwn && pattern.claims.find(({ id }) => id === caption.claim)
     const says = repeated ? inBoth((lang) => narrationTexts[lang].asInStory(repeated.title[lang])) : caption.says
     return <Headline says={says} claim={caption.claim} />

@@ -1,37 +1,52 @@
-// What a “what if?” has changed in its story's run. A worker compares the two after each edit, ahead of the playhead.
+// The answer to a “what if?”. A worker computes it once for each edit, ahead of the playhead.
 import { useEffect, useMemo, useState } from 'react'
+import { create } from 'zustand'
 import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { isSameUpToEnd } from '../../../runs/situationOf.ts'
 import { playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
+import type { Run } from '../../../sim/run.ts'
 import { createWhatIfRunner } from '../../../worker/impactRunner.ts'
 import type { WhatIfJob } from '../../../worker/protocol.ts'
 import { createJobSlot } from '../status/jobSlot.ts'
+import { useOwnEditCount } from '../status/statusStore.ts'
+
+/** The latest answer, with the run that it describes. The outcome is null if the worker has failed. */
+const useAnswer = create<{ readonly run: Run | null; readonly outcome: WhatIfOutcome | null }>()(() => ({
+  run: null,
+  outcome: null,
+}))
 
 /** Returns the open run and its story's own, or null unless it is a “what if?” in which something has been changed. */
 export function useChangedStory(pattern: Pattern): WhatIfJob | null {
-  const story = useSession(({ opening }) => opening.whatIf?.story)
+  const story = useSession(({ opening }) => opening.whatIf && opening.story)
   const run = useSession((session) => session.run)
+  const isOtherRun = useOwnEditCount((count) => count !== null)
   return useMemo(() => {
     // Another design is another pattern, with claims of its own.
-    if (!run || !story || run.design !== story.design) return null
+    if (!run || !story || isOtherRun || run.design !== story.design) return null
     return isSameUpToEnd(run, story, pattern) ? null : { story, run }
-  }, [pattern, story, run])
+  }, [pattern, story, run, isOtherRun])
 }
 
-/** The answer to a “what if?”. It first extends the run until the system has settled, and takes along a playhead at its end. */
-export function useSettledOutcome(job: WhatIfJob | null): WhatIfOutcome | 'pending' | null {
+export function useWhatIfAnswer(job: WhatIfJob | null): WhatIfOutcome | 'pending' | null {
+  return useAnswer(({ run, outcome }) => job && (run === job.run ? outcome : 'pending'))
+}
+
+/** Keeps the answer up to date. It extends the run until the system has settled, and takes along a playhead at its end. */
+export function useWhatIfWatch(pattern: Pattern): void {
+  const changed = useChangedStory(pattern)
+  const job = useWhatIfAnswer(changed) === 'pending' ? changed : null
   const outcome = useWhatIfOutcome(job)
-  const until = job && outcome && outcome !== 'pending' && outcome.until > job.run.until ? outcome.until : null
   useEffect(() => {
     const { run, extendRun } = useSession.getState()
-    if (until === null || run !== job?.run) return
+    if (outcome === 'pending' || run !== job?.run) return
     const isAtEnd = playhead() >= run.until
-    extendRun(until)
+    if (outcome) extendRun(outcome.until)
+    useAnswer.setState({ run: useSession.getState().run, outcome })
     if (isAtEnd) usePlayback.getState().seekToEnd()
-  }, [job, until])
-  return until === null ? outcome : 'pending'
+  }, [job, outcome])
 }
 
 /** Returns null if there is no job, or if the worker has failed. A job that is replaced within `delayMs` never starts. */

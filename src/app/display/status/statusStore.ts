@@ -35,3 +35,6 @@ export const useCardCount = create<number>()(() => 0)
 
 /** True while the answer to a “what if?” gives the status's sentence, which the card then leaves out. */
 export const useIsStatusTold = create<boolean>()(() => false)
+
+/** While “Show what breaks” has taken the user away from their own run, the number of edits that it had. */
+export const useOwnEditCount = create<number | null>()(() => null)

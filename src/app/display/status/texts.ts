@@ -5,7 +5,8 @@ const en = {
   title: 'Status',
   invitation: 'Choose a node or a link to break it.',
   faultsInAll: (count: number) => `(${count}\u00a0faults in all)`,
-  faultsAdded: (count: number) => `(${count}\u00a0faults added)`,
+  scriptStopped: 'The story’s script has stopped.',
+  events: 'What happened',
   /** Says which of two runs the status is about. */
   about: (run: string) => `Status of “${run}”`,
   /** `summary` counts the violated claims, and `title` is that of the first. */
@@ -31,7 +32,8 @@ const fr: typeof en = {
   title: 'État du système',
   invitation: 'Choisissez un nœud ou un lien à mettre en panne.',
   faultsInAll: (count) => `(${count}\u00a0pannes en tout)`,
-  faultsAdded: (count) => `(${count}\u00a0pannes ajoutées)`,
+  scriptStopped: 'Le scénario de l’histoire est arrêté.',
+  events: 'Ce qui s’est passé',
   about: (run) => `État de «\u202f${run}\u202f»`,
   violation: (summary, count, title) =>
     `${summary}${count > 1 ? ', à commencer par' : '\u202f:'} «\u202f${title}\u202f»`,

@@ -1,4 +1,4 @@
-// Decides which runs have a card, keeps its status and its next step up to date, and announces it.
+// Decides which runs have a card, and announces its status. It keeps that status, the next step and the answer to a “what if?” up to date.
 
 import { useLayoutEffect, useMemo } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
@@ -9,6 +9,7 @@ import { openedRunOf } from '../../../session/origin.ts'
 import { selectApprovedRun } from '../../../session/programs/approval.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
+import { useWhatIfWatch } from '../../display/narration/whatIfOutcome.ts'
 import { useAtPlayhead } from '../../display/playback/useFrame.ts'
 import { followStatus } from '../../display/status/followStatus.ts'
 import { NO_CARD, stepFinder, useShownStatus } from '../../display/status/statusStore.ts'
@@ -24,6 +25,7 @@ export function StatusWatch({ pattern }: { readonly pattern: Pattern }) {
   const firstFaultUs = useMemo(() => (run ? firstFaultTime(run, pattern) : Number.POSITIVE_INFINITY), [run, pattern])
   const hasCard = useNeedsCard(run, firstFaultUs < Number.POSITIVE_INFINITY)
   const isViolated = useViolation(pattern) !== undefined
+  useWhatIfWatch(pattern)
   return (
     <>
       {run && hasCard && <Watch run={run} firstFaultUs={firstFaultUs} isViolated={isViolated} />}

@@ -15,7 +15,7 @@ import { isYourTurn, showMe } from '../../display/narration/handOver.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
 import { useWording } from '../../display/narration/useWording.ts'
 import { StatusCard } from '../../display/status/StatusCard.tsx'
-import { useHasCard } from '../../display/status/statusStore.ts'
+import { useHasCard, useOwnEditCount } from '../../display/status/statusStore.ts'
 import { statusTexts } from '../../display/status/texts.ts'
 import { useCardStep } from '../../display/status/useCardStep.ts'
 import { useRefit } from '../../ui/browser/useRefit.ts'
@@ -29,8 +29,8 @@ import { RequestLine } from '../ownRequest/RequestLine.tsx'
 import { describeAction, formatActionTime } from '../situations/describeAction.ts'
 import { ReturnButton } from './ReturnButton.tsx'
 import css from './Strip.module.css'
-import { useOwnEditCount } from './showHarm.ts'
 import { takeStep } from './takeStep.ts'
+import { ScriptNote, useWhatIfEvents, WhatIfEvents } from './WhatIfEvents.tsx'
 
 interface Props {
   readonly pattern: Pattern
@@ -50,7 +50,8 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
   const hasNote = useCardStep(violation !== undefined) !== null
   const suggestion = useSession(suggestionOf)
   const hasYourTurn = useScreenHas('yourTurn')
-  const hasMore = hasCard && (hasNote || (hasYourTurn && suggestion !== undefined))
+  const events = useWhatIfEvents(pattern)
+  const hasMore = hasCard && (hasNote || events.length > 0 || (hasYourTurn && suggestion !== undefined))
   const runTitle = useSideNames().open
   // An edit changes the history, and so folds the card, which would hide the edit's effect.
   const past = useSession((session) => session.past)
@@ -81,6 +82,8 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
               {runTitle ? texts.about(runTitle) : texts.title}
             </h2>
           )}
+          {isUnfolded && <WhatIfEvents events={events} />}
+          <ScriptNote pattern={pattern} />
           {hasCard ? (
             <StatusCard layout="brief" violation={violation} onStep={(step) => takeStep(step, pattern)} />
           ) : (
@@ -96,8 +99,8 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
             <IconButton
               icon={isUnfolded ? 'chevronDown' : 'chevronUp'}
               size={18}
-              className={css.unfold}
-              title={texts.unfold}
+              className={events.length > 0 ? '' : css.unfold}
+              title={events.length > 0 ? texts.events : texts.unfold}
               aria-expanded={isUnfolded}
               onClick={() => setUnfoldedAt(isUnfolded ? null : past)}
             />

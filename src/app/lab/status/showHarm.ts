@@ -1,19 +1,16 @@
 // “Show what breaks” turns the open run into a situation. That is an edit, because Undo works on every screen, whereas Back
 // would leave an embed or a “what if?”.
-import { create } from 'zustand'
 import type { Pattern, Situation } from '../../../pattern-api/definePattern.ts'
 import { findHarmTime } from '../../../pattern-api/safeguards.ts'
 import { headlines, playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { runEventIn } from '../../../session/runEvents.ts'
 import { situationToOpen } from '../../../session/runsToOpen.ts'
 import { useSession } from '../../../session/store.ts'
+import { useOwnEditCount } from '../../display/status/statusStore.ts'
 import { revealStage } from '../../ui/state/panels.ts'
 
 /** Playback speeds up as much as it needs to reach the harm within this time. */
 const MAX_WAIT_S = 15
-
-/** While the user is away from their own run, the number of edits that it had. */
-export const useOwnEditCount = create<number | null>()(() => null)
 
 export function showHarm(situation: Situation, pattern: Pattern): void {
   const { applyEdit, compare } = useSession.getState()

@@ -1,11 +1,10 @@
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { isFaultIn } from '../../../pattern-api/faultActions.ts'
+import { isFaultIn, isFaultOrRepairIn } from '../../../pattern-api/faultActions.ts'
 import { narrateFault } from '../../../pattern-api/narrateFault.ts'
 import { newInterventions } from '../../../session/edits.ts'
 import { openedRunOf } from '../../../session/origin.ts'
 import { useSession } from '../../../session/store.ts'
 import { startTime } from '../../../sim/intervention.ts'
-import { categoryOf } from '../../../sim/interventionCategory.ts'
 import { groupDiskLosses } from '../../../sim/interventions/diskLoss.ts'
 import { formatClockSeconds } from '../../../text/durations.ts'
 import { capitalize } from '../../../text/grammar.ts'
@@ -16,7 +15,7 @@ import { useTexts } from '../../ui/i18n/messages.ts'
 
 /**
  * Tells the latest line that the user has added to the open run, requests aside, or returns null. It also counts the run's faults,
- * since the status depends on them all. In a “what if?”, it counts only the user's.
+ * since the status depends on them all. A “what if?” has a list instead.
  */
 export function useOwnLines(pattern: Pattern): string | null {
   const texts = useTexts(statusTexts)
@@ -27,15 +26,13 @@ export function useOwnLines(pattern: Pattern): string | null {
   // An edit that leads to a situation brings that situation's lines, which are not the user's.
   const isSituation = useSession(({ origin }) => origin?.isEdited === false)
   const isWhatIf = useSession(({ opening }) => opening.whatIf !== undefined)
-  if (!run || isSituation) return null
+  if (!run || isSituation || isWhatIf) return null
   const own = groupDiskLosses(newInterventions(openedRunOf(run, past), run))
   const latest = own.findLast(({ main }) => main.kind !== 'ask')?.main
   if (!latest) return null
-  const counted = isWhatIf ? own : groupDiskLosses(run.interventions)
-  const faultCount = counted.filter(({ main }) => isFaultIn(pattern, main)).length
-  const name =
-    isFaultIn(pattern, latest) || categoryOf(latest) === 'repair'
-      ? `${formatClockSeconds(startTime(latest))[lang]} · ${narrateFault(latest, pattern, nodes)[lang]}`
-      : capitalize(describe(latest))
-  return faultCount > 1 ? `${name} ${(isWhatIf ? texts.faultsAdded : texts.faultsInAll)(faultCount)}` : name
+  const faultCount = groupDiskLosses(run.interventions).filter(({ main }) => isFaultIn(pattern, main)).length
+  const name = isFaultOrRepairIn(pattern, latest)
+    ? `${formatClockSeconds(startTime(latest))[lang]} · ${narrateFault(latest, pattern, nodes)[lang]}`
+    : capitalize(describe(latest))
+  return faultCount > 1 ? `${name} ${texts.faultsInAll(faultCount)}` : name
 }

@@ -19,7 +19,7 @@ export function startWhatIf(): void {
   useUiStore.setState(NOTHING_PICKED)
   const hides = walkthroughOf(pattern, walkthrough)?.steps[walkthrough.step]?.hides
   void open(run, {
-    whatIf: { stepRef: walkthrough, story: run, violatedInStory: headlines().map(({ claim }) => claim), hides },
+    whatIf: { stepRef: walkthrough, violatedInStory: headlines().map(({ claim }) => claim), hides },
     atUs: playhead(),
     speed: 'auto',
     playing: false,

@@ -18,6 +18,7 @@ import { useChangeDescriber } from '../../lab/situations/useChangeDescriber.ts'
 import { ReturnButton } from '../../lab/status/ReturnButton.tsx'
 import { takeStep } from '../../lab/status/takeStep.ts'
 import { useOwnLines } from '../../lab/status/useOwnLines.ts'
+import { ScriptNote, useWhatIfEvents, WhatIfEvents } from '../../lab/status/WhatIfEvents.tsx'
 import { useWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import css from './ProjectedStatus.module.css'
@@ -32,9 +33,10 @@ interface Props {
 
 export function ProjectedStatus({ pattern, run, place }: Props) {
   const m = useMessages()
-  const { title, invitation, about } = useTexts(statusTexts)
+  const { title, invitation, about, events: eventsTitle } = useTexts(statusTexts)
   const whatIf = useWhatIf()
   const ownLines = useOwnLines(pattern)
+  const events = useWhatIfEvents(pattern)
   const setting = useLatestSetting()
   const hasCard = useHasCard()
   const violation = useViolation(pattern)
@@ -47,6 +49,17 @@ export function ProjectedStatus({ pattern, run, place }: Props) {
         {place !== 'task' && <ChangedSettings pattern={pattern} run={run} />}
         {place !== 'task' && !whatIf && setting && <SettingAnswer {...setting} />}
         {ownLines && <p>{ownLines}</p>}
+        <ScriptNote pattern={pattern} />
+        {place === 'below' ? (
+          events.length > 0 && (
+            <details>
+              <summary>{eventsTitle}</summary>
+              <WhatIfEvents events={events} />
+            </details>
+          )
+        ) : (
+          <WhatIfEvents events={events} />
+        )}
         <RequestLine layout={place === 'below' ? 'brief' : 'panel'} />
         {!hasCard && violation && <p>{violation}</p>}
         {hasCard && runTitle && <p className={css.runTitle}>{about(runTitle)}</p>}

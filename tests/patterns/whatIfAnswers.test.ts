@@ -1,0 +1,188 @@
+// What a class is told when it adds a fault or a repair to a story.
+import { describe, expect, test } from 'vitest'
+import { createObserver } from '../../src/impact/observer.ts'
+import { withRepairs } from '../../src/impact/withRepairs.ts'
+import { baselineOf, hasStoppedScript, listOwnLines } from '../../src/runs/storyScript.ts'
+import { startTime } from '../../src/sim/intervention.ts'
+import { isFault } from '../../src/sim/interventionCategory.ts'
+import { printIntervention } from '../../src/sim/interventions/syntax/print.ts'
+import { startWhatIf } from './askWhatIf.ts'
+
+const RAFT = 'consensus/how-raft-works'
+const RAMP = 'load-shedding/busy-but-useless'
+
+async function ask(path: string, step: string | undefined, ...lines: string[]) {
+  const whatIf = await startWhatIf(path, step)
+  for (const line of lines) whatIf.add(line)
+  const outcome = whatIf.answer()
+  whatIf.session().extendRun(outcome.until)
+  const { history } = createObserver(whatIf.run(), whatIf.pattern)(whatIf.run(), outcome.until)
+  return {
+    ...whatIf,
+    outcome,
+    says: outcome.says.en.replace(/\s/g, ' '),
+    events: (outcome.consequences ?? []).map(({ says }) => says.en.replace(/\s/g, ' ')),
+    level: history.statusAt(outcome.until)?.level,
+    marks: history.requests.marks,
+  }
+}
+
+describe('the answer', () => {
+  test('says that a third crash stops Raft, and counts no request', async () => {
+    const { level, says } = await ask(RAFT, 'two-servers-down', 'crash s3 at NOW')
+    expect(level).toBe('stopped')
+    expect(says).toMatchInlineSnapshot(`"Only 2 of 5 servers are running, and a commit needs 3."`)
+  })
+
+  test('says that Raft works without one follower', async () => {
+    const { level, marks, events } = await ask(RAFT, 'heartbeats', 'crash s2 at NOW')
+    expect({ level, marks, events }).toEqual({ level: 'working', marks: ['succeeded', 'succeeded'], events: [] })
+  })
+
+  test('tells the election after the leader’s crash, and waits for both writes', async () => {
+    const { events, marks, outcome, story, answer } = await ask(RAFT, 'append-entries', 'crash s1 at NOW')
+    expect(events).toMatchInlineSnapshot(`
+      [
+        "The leader, s1, crashes. The cluster has no leader until it elects a new one.",
+        "s2 has not heard from a leader for 308 ms, so it becomes a candidate and requests votes.",
+        "s2 wins 3 of 5 votes and becomes the leader.",
+        "A majority has stored entry 2, so s2 commits it.",
+      ]
+    `)
+    expect(marks).toEqual(['succeeded', 'succeeded'])
+    expect(outcome.until).toBeGreaterThan(story.until)
+    // Undo can lead back to the extended run.
+    expect(answer()).toEqual(outcome)
+  })
+
+  test('says that a restarted orchestrator resumes from its log', async () => {
+    const { events } = await ask(
+      'saga/last-step-first',
+      'payment-rejected',
+      'crash orchestrator at NOW',
+      'restart orchestrator at 2s',
+    )
+    expect(events).toMatchInlineSnapshot(`
+      [
+        "The orchestrator crashes in the middle of saga 2, and no other node can take over.",
+        "The orchestrator reads its progress log and resumes the unfinished sagas.",
+      ]
+    `)
+  })
+
+  test('says that a crashed worker’s message is delivered again', async () => {
+    const { events } = await ask('message-queue/one-payment-two-workers', undefined, 'crash c1 at NOW')
+    expect(events).toMatchInlineSnapshot(`
+      [
+        "Worker 1 crashes. Message 1 stays hidden until its timeout.",
+        "The queue redelivers message 1, having received no acknowledgement.",
+      ]
+    `)
+  })
+
+  test('says that health checks remove Server 1, and nothing about Server 3', async () => {
+    const { events, says } = await ask('load-balancing/equal-turns', undefined, 'crash s1 at NOW')
+    expect([says, ...events]).toMatchInlineSnapshot(`
+      [
+        "Server 1 is down, but health checks have steered all requests to the other 3. 99 requests fail instead of none.",
+        "Server 1 is down but the load balancer is still using it, so this request is lost.",
+        "After 3 failed health checks in a row, the load balancer sends no more requests to Server 1.",
+      ]
+    `)
+  })
+
+  test('does not present a scripted vote as the result of a crash', async () => {
+    const { events } = await ask('two-phase-commit/all-or-nothing', 'prepare', 'crash p1 at NOW')
+    expect(events).not.toEqual([])
+    expect(events.join()).not.toMatch(/Bank B.*votes no/)
+  })
+
+  test('is a new violation’s own sentence', async () => {
+    const { says, outcome } = await ask('distributed-cache/price-that-came-back', 'lease', 'crash cache at NOW')
+    expect(says).toMatch(/^App 1 queried the database/)
+    expect(outcome.claim).toBeDefined()
+  })
+
+  test('says when the trouble is there without the change too', async () => {
+    const { says } = await ask('chord/repairing-the-ring', 'partition', 'crash n21 at NOW')
+    expect(says).toMatch(/^With or without your change: 5 of 10 nodes are unreachable/)
+  })
+
+  test('gives the status of a crash that alters no message, unless that is the same too', async () => {
+    expect((await ask('map-reduce/run-it-again', 'rerun', 'crash store at NOW')).says).toMatch(
+      /^The file store is down/,
+    )
+    const idle = await ask('transactional-outbox/polling-or-log', 'log-retention', 'crash consumer at NOW')
+    expect(idle.says).toMatch(/^Your change alters no message/)
+  })
+
+  test('credits a repair with a gain, but not a fault', async () => {
+    const path = 'circuit-breaker/when-a-service-fails'
+    const { session, story, pattern, answer, add } = await startWhatIf(path)
+    const faults = story.interventions.filter(isFault)
+    const at = Math.min(...faults.map(startTime)) + 1
+    session().applyEdit((run) => withRepairs(run, pattern, { faults }, at), at)
+    expect(answer().says.en).toMatch(/No request fails, against \d+/)
+    add(`delay +1ms on * from ${at / 1000}ms`)
+    expect(answer().says.en).not.toMatch(/against|instead/)
+  })
+})
+
+describe('the story’s script', () => {
+  test('stops again after a rewind, never loses the user’s lines, and comes back with Undo', async () => {
+    const { add, lines, session, story, run, pattern } = await startWhatIf(RAFT, 'two-servers-down')
+    add('crash s3 at 1.1s')
+    // The story had the same line.
+    add('crash s1 at 1.15s')
+    add('crash s2 at 710ms')
+    const own = ['crash s3 at 1.1s', 'crash s1 at 1.15s', 'crash s2 at 710ms']
+    expect(lines()).toEqual([
+      'delay +50ms on s1->s4 from 700ms to 720ms',
+      'delay +50ms on s1->s5 from 700ms to 720ms',
+      ...own,
+    ])
+    expect(listOwnLines(story, run(), pattern).map(({ t }) => t)).toEqual([710_000, 1_100_000, 1_150_000])
+    expect(hasStoppedScript(story, run(), pattern)).toBe(true)
+    for (const _ of own) session().undo()
+    expect(run()).toEqual(story)
+  })
+
+  test('stops at a repair', async () => {
+    const { add, lines } = await startWhatIf(RAFT, 'two-servers-down')
+    add('restart s4 at 1s')
+    expect(lines().slice(2)).toEqual(['crash s4 at 900ms', 'crash s5 at 900ms', 'restart s4 at 1s'])
+  })
+
+  test('keeps the plateau of a ramp, unless the user ends that ramp', async () => {
+    const { add, lines, session, story, run, pattern } = await startWhatIf(RAMP)
+    add('crash sheddable at 2s')
+    expect(lines()).toEqual([...story.interventions.map(printIntervention), 'crash sheddable at 2s'])
+    expect(hasStoppedScript(story, run(), pattern)).toBe(false)
+    const faults = story.interventions.slice(0, 1)
+    session().applyEdit((current) => withRepairs(current, pattern, { faults }, 3_500_000), 3_500_000)
+    expect(lines()).toEqual(['traffic x1 to x2.5 from 1s to 3.5s', 'crash sheddable at 2s'])
+    expect(baselineOf(story, run(), pattern).interventions).toEqual(story.interventions)
+  })
+
+  test('stays whole after a setting and an operator’s action, and the baseline has that setting', async () => {
+    const { add, session, story, run, pattern, answer } = await startWhatIf(RAFT, 'heartbeats')
+    session().setParameter('latency', 12)
+    add('do s2 startElection at NOW')
+    expect(run().interventions.slice(0, -1)).toEqual(story.interventions)
+    expect(answer().consequences).toBeUndefined()
+    add('crash s3 at NOW')
+    expect(baselineOf(story, run(), pattern).parameters.latency).toBe(12)
+  })
+
+  test('stops in the lab too, where it can be restored, and where moving a line leaves it alone', async () => {
+    const { add, lines, session, story, run } = await startWhatIf(RAFT)
+    await session().openWalkthrough('consensus', { id: 'how-raft-works', step: 0 })
+    session().leaveWalkthrough()
+    add('crash s3 at 600ms')
+    expect(lines()).toEqual(['crash s3 at 600ms'])
+    session().applyEdit(() => story, 0)
+    const crash = story.interventions.findIndex(({ kind }) => kind === 'crash')
+    session().replaceIntervention(crash, { kind: 'crash', node: 's4', at: 800_000 })
+    expect(run().interventions).toHaveLength(story.interventions.length)
+  })
+})
