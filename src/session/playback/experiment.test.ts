@@ -136,7 +136,7 @@ describe('an edit during a pause', () => {
   test('resumes playback if the app paused it, and the run ends on a conclusion', async () => {
     const { session, playback, playhead, play, run } = await start(opening)
     await play()
-    expect(playback()).toMatchObject({ playing: false, concluded: null })
+    expect(playback()).toMatchObject({ playing: false, concluded: 'end' })
     session().addInterventions(crashAt(playhead()))
     expect(playback()).toMatchObject({ playing: true, playheadUs: 3_000_000 })
     await play()
@@ -172,6 +172,17 @@ describe('an edit during a pause', () => {
     session().addInterventions(crashAt(playhead()))
     expect(playback().playing).toBe(false)
   })
+})
+
+test('an unedited situation ends like an edited run: it can be replayed from its start, or continued', async () => {
+  const { session, playback, playhead, play, run } = await start({ ...opening, atMs: 500 })
+  await play()
+  playback().replay()
+  expect(playhead()).toBe(500_000)
+  await play()
+  playback().playOn()
+  expect([playhead(), playback().playing, session().origin?.situation.id]).toEqual([3_000_000, true, 'opening'])
+  expect(run().until).toBeGreaterThan(3_000_000)
 })
 
 test('an edit that leads to a situation keeps its length, however short', async () => {

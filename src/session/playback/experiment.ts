@@ -3,8 +3,9 @@ import { isFaultIn } from '../../pattern-api/faultActions.ts'
 import type { Run } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { changedParameters, divergenceTime } from '../branches/runDiff.ts'
+import { extendRunAfter } from '../extendRun.ts'
 import { openedRunOf } from '../origin.ts'
-import type { SessionState } from '../state.ts'
+import type { SessionActions, SessionState } from '../state.ts'
 
 /** False where something else judges the run and plays it: in a story, a challenge, an exercise or a design. */
 export function isFreeRun({ run, walkthrough }: SessionState): boolean {
@@ -29,6 +30,13 @@ export function continuationOf({ run, pattern, origin, walkthrough }: SessionSta
   if (!run || !pattern || !yourTurn || walkthrough) return null
   if (run.interventions.some((line) => isFaultIn(pattern, line))) return null
   return yourTurn.repeats ? 'repeat' : 'extend'
+}
+
+/** Extends a run that has ended. For an untouched situation that is an edit, so that the run remembers where it came from. */
+export function lengthen({ run, pattern, origin, past, setUntil, extendRun }: SessionState & SessionActions): void {
+  if (run && pattern && origin && !origin.situation.yourTurn && past.length === 0)
+    setUntil(extendRunAfter(run.until, run, pattern, origin.situation).until)
+  else extendRun()
 }
 
 export function startOf({ origin }: SessionState): number {

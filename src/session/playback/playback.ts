@@ -14,7 +14,15 @@ import { runRewound } from '../texts.ts'
 import type { TimedCaption } from './captionFold.ts'
 import { type CaptionTracker, createCaptionTracker } from './captionTracker.ts'
 import { findStepTime } from './eventStepping.ts'
-import { continuationOf, isExperiment, isFreeRun, replayStartOf, startOf, switchesSafeguard } from './experiment.ts'
+import {
+  continuationOf,
+  isExperiment,
+  isFreeRun,
+  lengthen,
+  replayStartOf,
+  startOf,
+  switchesSafeguard,
+} from './experiment.ts'
 import { createFramePublisher, nodeInterventionsOf } from './frames.ts'
 import type { Headline } from './headlines.ts'
 import { latestIntervention } from './latestEdit.ts'
@@ -32,7 +40,7 @@ interface PlaybackState {
    * value.
    */
   readonly playheadUs: number
-  /** Set while playback has paused by itself, because the run has made its point, or an edited run has reached its end. */
+  /** Set while playback has paused by itself, because the run has made its point, or has reached its end. */
   readonly concluded: Presentation | 'end' | null
   /** Why playback last paused. Unless it was the app, an edit leaves it paused, so that several can share an instant. */
   readonly pausedBy: 'app' | 'user' | 'step'
@@ -313,7 +321,7 @@ function advancePlayhead(
   head.t = continuation === 'repeat' ? startOf(state) : end
   head.stopUs = NEVER
   if (continuation === 'repeat') return
-  const ending = stopUs === NEVER && isExperiment(state) ? 'end' : null
+  const ending = stopUs === NEVER && isFreeRun(state) ? 'end' : null
   store.setState({ playing: false, concluded: conclusion ?? ending, pausedBy: 'app' })
 }
 
@@ -356,11 +364,13 @@ function createActions(
       const { concluded } = state()
       const current = session.useSession.getState()
       if (concluded !== 'end') moveTo(concluded?.startUs ?? 0)
-      else if (current.run) moveTo(replayStartOf(current, openedRunOf(current.run, current.past)))
+      else if (current.run && isExperiment(current))
+        moveTo(replayStartOf(current, openedRunOf(current.run, current.past)))
+      else moveTo(startOf(current))
       setPlaying(true)
     },
     playOn() {
-      if (head.t >= endOf(session)) session.useSession.getState().extendRun()
+      if (head.t >= endOf(session)) lengthen(session.useSession.getState())
       setPlaying(true)
     },
     hold() {

@@ -58,6 +58,34 @@ test('the user’s fault stops the script, and each change can be taken back', a
   await expect(lab.panel.getByRole('heading', { name: 'Try this' })).toBeVisible()
 })
 
+test('a question that overflows the band stays in the side panel, with its button', async ({ page }) => {
+  const lab = labOf(page)
+  const question = /Crash the Stock service/
+  await page.goto('./#/saga')
+  await lab.playhead.fill('679000')
+  await expect(page.getByRole('main').getByText(question)).toBeVisible()
+  await page.setViewportSize({ width: 910, height: 720 })
+  await lab.claimsChip.click()
+  await expect(lab.panel.getByText(question)).toBeVisible()
+  await expect(lab.panel.getByRole('button', { name: 'Show me' })).toBeVisible()
+  await expect(page.getByText(question)).toHaveCount(1)
+})
+
+test('the repair includes the user’s own fault, and “Start again” brings the situation back', async ({ page }) => {
+  const lab = labOf(page)
+  await page.goto('./#/load-balancing')
+  await lab.playhead.fill('1499000')
+  await expect(page.getByRole('main').getByRole('button', { name: 'Show me' })).toBeVisible()
+  await lab.selectTool('crash')
+  await lab.pictureParts.getByRole('button', { name: /^Server 1, / }).click()
+  await page.getByRole('button', { name: /^Play\b/ }).click()
+  await lab.playhead.fill('7000000')
+  await expect(page.getByRole('main').getByRole('button', { name: 'Your turn' })).toBeVisible()
+  await expect(lab.panel.getByRole('button', { name: 'Repair everything' })).toBeVisible()
+  await lab.changes.getByRole('button', { name: 'Start again' }).press('Enter')
+  await expect(lab.situationPicker).not.toContainText('edited')
+})
+
 test.describe('on a phone, with motion', () => {
   test.use({ ...withMotion, viewport: { width: 390, height: 844 }, hasTouch: true })
 
@@ -66,7 +94,8 @@ test.describe('on a phone, with motion', () => {
     const main = page.getByRole('main')
     await page.goto('./#/leader-election?situation=first-election&at=3.45s')
     await page.getByRole('button', { name: /^Play\b/ }).tap()
-    await main.getByRole('button', { name: 'Your turn' }).tap()
+    await expect(page.getByRole('button', { name: 'Show me' })).toBeVisible()
+    await page.getByRole('banner').getByRole('button', { name: 'Your turn' }).tap()
     await expect(page.getByText(/^Crash the leader/)).toBeInViewport()
 
     await lab.selectTool('crash')

@@ -132,6 +132,61 @@ test('the tools of a “what if?” leave the whole drawing in view', async ({ p
   expect(y + height).toBeLessThanOrEqual(toolsTop)
 })
 
+const TWO_SERVERS_DOWN = 'consensus?story=how-raft-works&step=two-servers-down'
+const NO_MAJORITY = /^Only 2 of 5\sservers are running/
+
+test('a third crash stops Raft and the story’s script, is answered once, and can be undone', async ({ page }) => {
+  await page.addInitScript(() => {
+    const { postMessage } = Worker.prototype
+    Worker.prototype.postMessage = function (message: { type: string }) {
+      if (message.type === 'describeWhatIf') document.body.dataset.jobs = `${document.body.dataset.jobs ?? ''}x`
+      postMessage.call(this, message)
+    }
+  })
+  const panel = page.getByRole('region', { name: 'What if…?' })
+  const events = panel.getByRole('listitem')
+  await startWhatIf(page, TWO_SERVERS_DOWN)
+  await choose(page, page.getByRole('button', { name: /^s3, / }), /^Crash/)
+  await expect(panel).toContainText('The story’s script has stopped.')
+  await page.keyboard.press('End')
+  await expect(page.getByRole('banner').getByText(NO_MAJORITY)).toBeVisible()
+  await expect(panel.getByRole('heading', { name: 'Stopped' })).toBeVisible()
+  await expect(events).toHaveText([/^1\.140\ss s3 crashes\.$/])
+  await page.keyboard.press('Home')
+  await expect(events).toHaveCount(0)
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(panel).not.toContainText('script')
+
+  // This answer extends the run, until the writes have succeeded.
+  await labOf(page).seek(0.719)
+  await choose(page, page.getByRole('button', { name: /^s1, / }), /^Crash/)
+  await page.keyboard.press('End')
+  await expect(events).toHaveText([/The leader, s1, crashes/, /candidate/, /becomes the leader/, /commits it/])
+  await expect(page.locator('body')).toHaveAttribute('data-jobs', 'xx')
+})
+
+test('an embedded “what if?” says that the script has stopped, and unfolds its events', async ({ page }) => {
+  await page.goto(`./?embed#/${TWO_SERVERS_DOWN}`)
+  await expect(page.getByRole('button', { name: /^(Next|See what happens)$/ })).toBeVisible()
+  await page.getByRole('button', { name: 'What if…?' }).click()
+  await choose(page, page.getByRole('button', { name: /^s3, / }), /^Crash/)
+  const strip = page.getByRole('region', { name: 'Status' })
+  await expect(strip.getByText('The story’s script has stopped.')).toBeInViewport()
+  await strip.getByRole('button', { name: 'What happened' }).press('Enter')
+  await expect(strip.getByRole('listitem')).toHaveText([/s3 crashes\.$/])
+  expect(await findViolations(page)).toEqual([])
+})
+
+test('the notice of a new setting covers nothing in a “what if?”', async ({ page }) => {
+  await startWhatIf(page)
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await page.getByRole('button', { name: 'Parameters' }).press('Enter')
+  await page.getByRole('checkbox', { name: 'Votes on disk' }).click()
+  const panel = page.getByRole('region', { name: 'What if…?' })
+  await expect(panel.getByText(/^The run starts again/)).toBeInViewport({ ratio: 0.99 })
+  await expect(labOf(page).notices).toHaveCount(1)
+})
+
 test('a “what if?” names the story’s own violation, which its “Why?” is about', async ({ page }) => {
   await startWhatIf(page, 'circuit-breaker?story=ten-threads&step=slow-service')
   await page.keyboard.press('End')

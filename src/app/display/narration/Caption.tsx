@@ -56,7 +56,9 @@ export function Caption({ pattern, topology, runName }: Props & { readonly runNa
     <div ref={container} className={css.container} tabIndex={-1}>
       {/* A live region is only announced if it existed before its content. */}
       <div aria-live="polite">
-        {concluded && <Conclusion concluded={concluded} whatIf={outcome} runName={runName} onLeave={keepFocus} />}
+        {concluded && outcome !== 'pending' && (
+          <Conclusion concluded={concluded} whatIf={outcome} runName={runName} onLeave={keepFocus} />
+        )}
       </div>
       {!concluded && <CurrentCaption pattern={pattern} topology={topology} whatIf={outcome} />}
     </div>
@@ -87,7 +89,7 @@ function CurrentCaption({ pattern, topology, whatIf }: Props & { readonly whatIf
   return (
     <div className={css.withWhy} data-offers-why={Boolean(violation)}>
       <OrdinaryCaption pattern={pattern} topology={topology} caption={unanswered ?? caption} />
-      {violation && <WhyButton claim={violation.claim} />}
+      {violation && <WhyButton claim={violation.claim} isNamed />}
     </div>
   )
 }

@@ -1,32 +1,35 @@
-// Says what a run has shown, and offers what to do next: the user's turn after a situation, or more of an edited run.
+// Says what a run has shown, with the question that its situation asks next, or has just answered.
 
-import { useLayoutEffect } from 'react'
+import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
 import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
 import type { Headline } from '../../../session/playback/headlines.ts'
-import { headlines, playhead, usePlayback } from '../../../session/playback/playback.ts'
+import { headlines, playhead } from '../../../session/playback/playback.ts'
 import type { Presentation } from '../../../session/playback/presentation.ts'
 import { statusHistory, useSession } from '../../../session/store.ts'
 import { claimAppliesTo } from '../../../sim/assumptions.ts'
 import { claimStatusOf } from '../../../sim/replay/claimStatus.ts'
 import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
+import { useSize } from '../../../view/useSize.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
-import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
+import { useFlag } from '../../ui/state/useFlag.ts'
 import { useAtPlayhead } from '../playback/useFrame.ts'
 import { useIsStatusTold } from '../status/statusStore.ts'
 import { statusTexts } from '../status/texts.ts'
 import { WhyButton } from '../why/WhyButton.tsx'
 import css from './Conclusion.module.css'
+import { ConclusionButtons } from './ConclusionButtons.tsx'
+import { useIsQuestionInBand } from './conclusionPlaces.ts'
 import { formatCaption } from './formatCaption.ts'
-import { offersYourTurn, showMe, startYourTurn } from './handOver.ts'
+import { useIsAsking } from './handOver.ts'
 import { narrationTexts } from './texts.ts'
 
 interface Props {
   readonly concluded: Presentation | 'end'
   /** What a “what if?” has changed by its end. */
-  readonly whatIf: WhatIfOutcome | 'pending' | null
+  readonly whatIf: WhatIfOutcome | null
   /** Of two runs side by side, the one that `whatIf` is about. */
   readonly runName: string | undefined
   /** Called when a button is pressed, which removes the conclusion. */
@@ -35,54 +38,30 @@ interface Props {
 
 export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
   const text = useText()
-  const texts = useTexts(narrationTexts)
-  const { replay, playOn } = usePlayback.getState()
-  const violation = headlines().find(({ t }) => t <= playhead())
-  const allowsTurn = useScreenHas('yourTurn')
-  const handsOver = useSession(offersYourTurn) && concluded !== 'end' && allowsTurn
-  const canPlayOn = useSession(({ limit }) => limit === null)
+  const box = useRef<HTMLDivElement>(null)
   const conclusion = concluded === 'end' ? null : concluded.conclusion
-  const outcome = conclusion || whatIf === 'pending' ? null : whatIf
-  const tellsStatus = outcome?.tellsStatus === true
-  useLayoutEffect(() => {
-    useIsStatusTold.setState(tellsStatus)
-    return () => useIsStatusTold.setState(false)
-  }, [tellsStatus])
-  if (!conclusion && whatIf === 'pending') return null
+  const isAnswer = useSession(({ origin }) => origin?.shown?.answer === conclusion)
+  const question = useQuestion(box, isAnswer)
+  const outcome = conclusion ? null : whatIf
+  useFlag(useIsQuestionInBand, question !== undefined)
+  useFlag(useIsStatusTold, outcome?.tellsStatus === true)
+  const violation = headlines().find(({ t }) => t <= playhead())
   const claim = (outcome ?? violation)?.claim
   const change = outcome && `${runName ? `${runName} · ` : ''}${keepUnitsWithNumbers(text(outcome.says))}`
   const ending = change ?? <Ending violation={violation} />
-  const leaveWith = (action: () => void) => () => {
-    onLeave()
-    action()
-  }
   return (
-    <div className={css.conclusion} data-conclusion>
-      <div className={css.texts}>
-        <p className={css.says}>{conclusion ? text(conclusion) : ending}</p>
-        <Suggestion />
-      </div>
-      <div className={css.buttons}>
-        {claim && <WhyButton claim={claim} />}
-        {handsOver && (
-          <button type="button" className={controls.primary} onClick={leaveWith(startYourTurn)}>
-            {texts.yourTurn}
-          </button>
-        )}
-        {!handsOver && canPlayOn && (
-          <button type="button" className={controls.button} onClick={leaveWith(playOn)}>
-            {texts.playOn}
-          </button>
-        )}
-        <button type="button" className={controls.quiet} onClick={leaveWith(replay)}>
-          {texts.replay}
-        </button>
-      </div>
+    <div ref={box} className={css.conclusion} data-conclusion>
+      {question && isAnswer && <p className={css.answered}>{question}</p>}
+      <p className={css.says}>{conclusion ? text(conclusion) : ending}</p>
+      {question && !isAnswer && <p className={css.tryThis}>{question}</p>}
+      <ConclusionButtons isEnd={concluded === 'end'} hasQuestion={question !== undefined} onLeave={onLeave}>
+        {claim && <WhyButton claim={claim} isNamed={conclusion !== null} />}
+      </ConclusionButtons>
     </div>
   )
 }
 
-/** How an edited run or an excerpt has ended: its first violation, or else its level and its claims. The card has the sentence. */
+/** How a run or an excerpt has ended: its first violation, or else its level and its claims. The card has the sentence. */
 function Ending({ violation }: { readonly violation: Headline | undefined }) {
   const { language } = useMessages()
   const { endings, hasEnded, noViolation } = statusTexts[language]
@@ -98,24 +77,25 @@ function Ending({ violation }: { readonly violation: Headline | undefined }) {
   return <span>{isAnyTested && (!level || level === 'working') ? `${ending} ${noViolation}` : ending}</span>
 }
 
-/** What the situation suggests, unless the side panel or the strip below the stage already shows it. */
-function Suggestion() {
+/**
+ * Returns the situation's question if the conclusion in `box` is to show it. A phone and an embed ask it in their strip,
+ * and the lab leaves it in the side panel if it overflows the caption's band.
+ */
+function useQuestion(box: RefObject<HTMLElement | null>, isAnswer: boolean): string | undefined {
   const text = useText()
   const texts = useTexts(narrationTexts)
-  const compact = useCompact()
-  const situation = useSession(({ origin }) => (origin?.isEdited ? undefined : origin?.situation))
+  const tryThis = useSession(({ origin }) => origin?.situation.tryThis)
   const isSlide = useScreenHas('slides')
-  const hasPanels = useScreenHas('panels')
-  const isOtherTabOpen = useUiStore((ui) => ui.leftOpen && ui.leftTab !== 'lab')
-  if (!situation?.tryThis || !(isSlide || (hasPanels && !compact && isOtherTabOpen))) return null
-  return (
-    <p className={css.tryThis}>
-      <span>{`${texts.tryThis} ${text(situation.tryThis)}`}</span>{' '}
-      {situation.showMe && (
-        <button type="button" className={controls.link} onClick={showMe}>
-          {texts.showMe}
-        </button>
-      )}
-    </p>
-  )
+  const compact = useCompact()
+  const hasPanel = useScreenHas('panels') && !compact
+  const isWanted = (useIsAsking() && (isSlide || hasPanel)) || isAnswer
+  const question = tryThis && isWanted ? `${isAnswer ? '' : `${texts.tryThis} `}${text(tryThis)}` : undefined
+  const hasOtherPlace = useUiStore(({ leftOpen, leftTab }) => hasPanel && (leftOpen ? leftTab === 'lab' : !isAnswer))
+  const layout = `${useSize(box).width} ${question}`
+  const [overflowing, setOverflowing] = useState<string>()
+  useLayoutEffect(() => {
+    const band = box.current?.closest('[data-caption-band]')
+    if (band && band.scrollHeight > band.clientHeight) setOverflowing(layout)
+  }, [box, layout])
+  return hasOtherPlace && overflowing === layout ? undefined : question && keepUnitsWithNumbers(question)
 }

@@ -1,12 +1,15 @@
-// The two ways on from a situation: its suggestion carried out, or the healthy system that the user breaks.
+// The ways on from a situation: its suggestion carried out, the healthy system that the user breaks, or a new start.
+import { healthyRunOf } from '../../../impact/faults.ts'
 import { yourTurnOf } from '../../../pattern-api/initialRuns.ts'
 import { isTask } from '../../../runs/isTask.ts'
 import { showMeRun } from '../../../runs/showMeRun.ts'
-import { isFreeRun } from '../../../session/playback/experiment.ts'
+import { openedRunOf } from '../../../session/origin.ts'
+import { isFreeRun, startOf } from '../../../session/playback/experiment.ts'
 import { usePlayback } from '../../../session/playback/playback.ts'
 import { presentationOfAnswer } from '../../../session/playback/presentation.ts'
 import type { SessionState } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
+import type { Run } from '../../../sim/run.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
 import { revealStage } from '../../ui/state/panels.ts'
 
@@ -17,6 +20,12 @@ export function offersYourTurn(session: SessionState): boolean {
 
 export const isYourTurn = ({ origin }: SessionState): boolean =>
   origin?.situation.yourTurn !== undefined && !origin.isEdited
+
+/** True while an unedited situation has paused on its conclusion, where it asks its question. */
+export function useIsAsking(): boolean {
+  const isPaused = usePlayback(({ concluded }) => concluded !== null && concluded !== 'end')
+  return useSession(({ origin }) => origin?.isEdited === false) && isPaused
+}
 
 export function startYourTurn(): void {
   const session = useSession.getState()
@@ -37,5 +46,16 @@ export function showMe(): void {
   const { setSpeed, seek, play } = usePlayback.getState()
   setSpeed('auto')
   seek(presentationOfAnswer(situation, suggestion).startUs)
+  play()
+}
+
+/** Takes back the user's changes or, if there are none, the faults that the run came with. */
+export function startAgain(): void {
+  const { pattern, past, applyEdit } = useSession.getState()
+  if (!pattern) return
+  const { seek, play } = usePlayback.getState()
+  const edit = (run: Run) => (past.length > 0 && !run.design ? openedRunOf(run, past) : healthyRunOf(run, pattern))
+  reportProblems(applyEdit(edit, 0))
+  seek(startOf(useSession.getState()))
   play()
 }

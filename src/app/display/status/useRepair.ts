@@ -10,6 +10,7 @@ import { openedRunOf } from '../../../session/origin.ts'
 import { frames } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
+import { printIntervention } from '../../../sim/interventions/syntax/print.ts'
 import { interventionTimeOf } from '../../../view/frame.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { useAtPlayhead } from '../playback/useFrame.ts'
@@ -23,13 +24,22 @@ export function useRepair(): { readonly label: string; readonly action: RepairAc
   const { step } = useOffer()
   const topology = useSession((session) => session.topology)
   const faults = useFaultsToRepair()
-  if (step?.kind === 'repair') return { label: step.label[language], action: step }
+  if (step?.kind === 'repair' && !ignoresUser(step, faults)) return { label: step.label[language], action: step }
   if (topology && faults.length > 0) {
     const { repairEverything } = statusTexts[language]
     const label = faults.length > 1 ? repairEverything : labelRepairs({ faults }, topology)[language]
     return { label, action: { kind: 'repair', faults } }
   }
   return step?.kind === 'startAgain' ? { label: statusTexts[language].startAgain, action: step } : null
+}
+
+/** True if the user has added some of the `lasting` faults, and the repair ends none of those. */
+function ignoresUser(repair: Repairs, lasting: readonly Intervention[]): boolean {
+  const { run, past } = useSession.getState()
+  if (!run) return false
+  const own = newInterventions(openedRunOf(run, past), run).map(printIntervention)
+  const isOwn = (fault: Intervention) => own.includes(printIntervention(fault))
+  return lasting.some(isOwn) && !repair.faults.some(isOwn)
 }
 
 function useFaultsToRepair(): Intervention[] {

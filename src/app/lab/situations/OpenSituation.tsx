@@ -7,7 +7,8 @@ import { suggestionOf } from '../../../session/suggestion.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
-import { showMe } from '../../display/narration/handOver.ts'
+import { useIsQuestionInBand } from '../../display/narration/conclusionPlaces.ts'
+import { showMe, useIsAsking } from '../../display/narration/handOver.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
 import { useHasCard } from '../../display/status/statusStore.ts'
 import controls from '../../ui/components/controls.module.css'
@@ -22,6 +23,8 @@ export function OpenSituation({ pattern }: { readonly pattern: Pattern }) {
   const narration = useTexts(narrationTexts)
   const origin = useSession((session) => session.origin)
   const suggestion = useSession(suggestionOf)
+  const isInBand = useIsQuestionInBand()
+  const isAsking = useIsAsking()
   const isChanged = useSession(hasChanges)
   const isDescribed = !useHasCard() && !isChanged
   const { situation, isEdited = false, shown } = origin ?? {}
@@ -29,32 +32,29 @@ export function OpenSituation({ pattern }: { readonly pattern: Pattern }) {
     <section className={css.situation} aria-label={texts.situation} data-described={isDescribed}>
       {pattern.situations.length > 0 && <SituationPicker pattern={pattern} situation={situation} isEdited={isEdited} />}
       {isDescribed && <Paragraph says={(situation ?? pattern.card).summary} />}
-      {suggestion && (
+      {suggestion && !isInBand && (
         <>
           <h2>{texts.tryThis}</h2>
-          <Paragraph says={suggestion} />
+          <Paragraph says={suggestion} isEmphasised={isAsking} />
         </>
       )}
-      {isDescribed && situation?.showMe && (
-        <button type="button" className={controls.button} onClick={showMe}>
+      {isDescribed && !isInBand && situation?.showMe && (
+        <button type="button" className={isAsking ? controls.primary : controls.button} onClick={showMe}>
           {narration.showMe}
         </button>
       )}
-      {shown && <Answer {...shown} />}
+      {shown && !isInBand && <Answer {...shown} />}
     </section>
   )
 }
 
-/** It appears once the run has shown it, unless the conclusion is saying it. */
+/** It appears once the run has shown it. */
 function Answer({ answer, answeredAtMs }: ShowMe) {
-  const isDue = usePlayback(
-    ({ playheadUs, concluded }) =>
-      playheadUs >= answeredAtMs * US_PER_MS && (concluded === null || concluded === 'end'),
-  )
-  return isDue && <Paragraph says={answer} isAnswer />
+  const isDue = usePlayback(({ playheadUs }) => playheadUs >= answeredAtMs * US_PER_MS)
+  return isDue && <Paragraph says={answer} isEmphasised />
 }
 
-function Paragraph({ says, isAnswer = false }: { readonly says: LocalizedText; readonly isAnswer?: boolean }) {
+function Paragraph({ says, isEmphasised = false }: { readonly says: LocalizedText; readonly isEmphasised?: boolean }) {
   const text = useText()
-  return <p className={isAnswer ? css.answer : undefined}>{keepUnitsWithNumbers(text(says))}</p>
+  return <p className={isEmphasised ? css.emphasised : undefined}>{keepUnitsWithNumbers(text(says))}</p>
 }

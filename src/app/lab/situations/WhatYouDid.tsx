@@ -18,6 +18,7 @@ import { openFault } from '../../ui/state/uiStore.ts'
 import { MarkOfLine } from '../ownRequest/RequestLine.tsx'
 import { decimalsFor, describeAction, formatActionTime } from './describeAction.ts'
 import css from './Situation.module.css'
+import { StartAgainButton } from './StartAgainButton.tsx'
 import { situationTexts } from './texts.ts'
 import { useChangeDescriber } from './useChangeDescriber.ts'
 import { useWholeRows } from './useWholeRows.ts'
@@ -60,6 +61,7 @@ export function WhatYouDid({ pattern, run }: Props) {
     <section ref={section} className={css.changes} aria-labelledby={headingId} tabIndex={-1} data-what-you-did>
       <div className={css.heading}>
         <h2 id={headingId}>{texts.whatYouDid}</h2>
+        <StartAgainButton />
         {past.length > 0 && (
           <button type="button" className={controls.link} onClick={undo}>
             {m.playback.undo}

@@ -103,7 +103,7 @@ function StageCaption({ pattern }: Pick<Props, 'pattern'>) {
   const resimulating = useSession((session) => session.resimulating)
   const isLagging = useSimulationLagging()
   return (
-    <div className={css.caption}>
+    <div className={css.caption} data-caption-band>
       {resimulating || isLagging ? (
         <p className={css.status} role="status">
           {resimulating ? m.longRun.resimulating : m.longRun.simulationBehind}

@@ -7,10 +7,13 @@ import { ToolBar } from '../../../view/input/tools/ToolBar.tsx'
 import { ToolHint } from '../../../view/input/tools/ToolHint.tsx'
 import type { ToolKind } from '../../../view/input/tools/toolset.ts'
 import { useSize } from '../../../view/useSize.ts'
+import { useButtonSlot } from '../../display/narration/conclusionPlaces.ts'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
+import { useScreenHas } from '../../ui/state/screenMode.ts'
 import type { StageView } from '../../ui/state/uiStore.ts'
 import { RequestButton } from '../requests/RequestButton.tsx'
 import { LastEditToast } from './lastEdit/LastEditToast.tsx'
+import { OpenQuestion } from './OpenQuestion.tsx'
 import css from './ToolBand.module.css'
 import { useToolControls } from './useToolControls.ts'
 import { ViewSwitch } from './ViewSwitch.tsx'
@@ -32,8 +35,13 @@ export const LazyTrafficSlider = lazyComponent(
 /** The width in px that the whole toolbar and the longest request button need side by side. */
 const TOOLS_AND_REQUEST_PX = 800
 
+/** Up to this width in px, the caption's band has no room for a conclusion's buttons, which take the hint's place. */
+const NARROW_PX = 736
+const offerSlot = (slot: HTMLElement | null) => useButtonSlot.setState({ slot })
+
 export function ToolBand({ view, views }: Props) {
   const controls = useToolControls()
+  const isLab = useScreenHas('panels')
   const designRun = useSession(({ run }) => (run?.design ? run : null))
   const [hoveredTool, setHoveredTool] = useState<ToolKind | null>(null)
   const band = useRef<HTMLDivElement>(null)
@@ -56,7 +64,9 @@ export function ToolBand({ view, views }: Props) {
       <div className={css.hintRow}>
         <div className={css.hint}>
           {tools && <ToolOptions hoveredTool={hoveredTool} />}
+          {isLab && <OpenQuestion />}
           <LastEditToast />
+          {isLab && width > 0 && width <= NARROW_PX && <div ref={offerSlot} className={css.slot} data-button-slot />}
         </div>
         {!isRequestBesideTools && <RequestButton />}
       </div>

@@ -11,7 +11,8 @@ import { useSession } from '../../../session/store.ts'
 import { suggestionOf } from '../../../session/suggestion.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useSideNames } from '../../display/comparison/useSideNames.ts'
-import { isYourTurn, showMe } from '../../display/narration/handOver.ts'
+import { useIsQuestionInBand } from '../../display/narration/conclusionPlaces.ts'
+import { isYourTurn, showMe, useIsAsking } from '../../display/narration/handOver.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
 import { useWording } from '../../display/narration/useWording.ts'
 import { StatusCard } from '../../display/status/StatusCard.tsx'
@@ -27,6 +28,7 @@ import { useViolation } from '../claims/useViolation.ts'
 import { useOwnRequest } from '../ownRequest/ownRequest.ts'
 import { RequestLine } from '../ownRequest/RequestLine.tsx'
 import { describeAction, formatActionTime } from '../situations/describeAction.ts'
+import { StartAgainButton } from '../situations/StartAgainButton.tsx'
 import { ReturnButton } from './ReturnButton.tsx'
 import css from './Strip.module.css'
 import { takeStep } from './takeStep.ts'
@@ -93,6 +95,7 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
           {isUnfolded && hasYourTurn && suggestion && (
             <p className={css.suggestion}>{`${narrationTexts[m.language].tryThis} ${suggestion[m.language]}`}</p>
           )}
+          {isUnfolded && hasYourTurn && <StartAgainButton />}
         </div>
         <div className={css.buttons}>
           {hasMore && (
@@ -168,7 +171,9 @@ function Prompt({ idleText }: { readonly idleText: string | undefined }) {
   const text = useText()
   const { invitation } = useTexts(statusTexts)
   const narration = useTexts(narrationTexts)
-  const isConcluded = usePlayback(({ concluded }) => concluded !== null)
+  const isInBand = useIsQuestionInBand()
+  const isConcluded = usePlayback(({ concluded }) => concluded !== null) && !isInBand
+  const isAsking = useIsAsking()
   // “Your turn” may suggest a tool that an embed does not have.
   const hasYourTurn = useScreenHas('yourTurn')
   const situation = useSession((session) =>
@@ -183,7 +188,7 @@ function Prompt({ idleText }: { readonly idleText: string | undefined }) {
     <div className={css.prompt} data-suggests={confirmation === undefined}>
       <p>{confirmation ?? (situation?.tryThis ? text(situation.tryThis) : (idleText ?? invitation))}</p>
       {situation?.showMe && (
-        <button type="button" className={controls.button} onClick={showMe}>
+        <button type="button" className={isAsking ? controls.primary : controls.button} onClick={showMe}>
           {narration.showMe}
         </button>
       )}

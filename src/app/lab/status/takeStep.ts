@@ -1,14 +1,12 @@
 // What the button of a next step does.
 
-import { healthyRunOf } from '../../../impact/faults.ts'
 import { type Repairs, withRepairs } from '../../../impact/withRepairs.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { openedRunOf } from '../../../session/origin.ts'
-import { startOf } from '../../../session/playback/experiment.ts'
 import { frames, playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { interventionTimeOf } from '../../../view/frame.ts'
+import { startAgain } from '../../display/narration/handOver.ts'
 import { playToResult } from '../../display/playback/playToResult.ts'
 import type { CardAction } from '../../display/status/useCardStep.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
@@ -21,7 +19,7 @@ export function takeStep(step: CardAction, pattern: Pattern): void {
   if (step.kind === 'harm') showHarm(step.situation, pattern)
   else if (step.kind === 'search') openSearch(step.claim)
   else if (step.kind === 'repair') repair(step, pattern)
-  else if (step.kind === 'startAgain') startAgain(pattern)
+  else if (step.kind === 'startAgain') startAgain()
   else if (step.kind === 'setting') replayWith(step.run, pattern, playhead())
   else if (replayWith(step.run, pattern, step.at)) highlightOnArrival(step.claim, step.at)
 }
@@ -41,14 +39,4 @@ function repair(repairs: Repairs, pattern: Pattern): void {
   const edit = (run: Run) => withRepairs({ ...run, until: Math.max(run.until, at) }, pattern, repairs, at)
   reportProblems(useSession.getState().applyEdit(edit, at))
   usePlayback.getState().play()
-}
-
-/** Takes back the user's changes or, if there are none, the faults that the run came with. */
-function startAgain(pattern: Pattern): void {
-  const { past, applyEdit } = useSession.getState()
-  const { seek, play } = usePlayback.getState()
-  const edit = (run: Run) => (past.length > 0 && !run.design ? openedRunOf(run, past) : healthyRunOf(run, pattern))
-  reportProblems(applyEdit(edit, 0))
-  seek(startOf(useSession.getState()))
-  play()
 }

@@ -1,10 +1,10 @@
 // The lab's top bar: the logo, the open pattern with its tabs, and the actions on the run. The rest is in a menu.
 // On a phone held sideways, only that menu's button is left.
 
-import { usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { toggleComparison } from '../../display/comparison/comparisonActions.ts'
+import { useIsTurnOffered } from '../../display/narration/conclusionPlaces.ts'
 import { isYourTurn, offersYourTurn, startYourTurn } from '../../display/narration/handOver.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
 import { statusTexts } from '../../display/status/texts.ts'
@@ -109,7 +109,7 @@ function YourTurnButton() {
   const { startAgain } = useTexts(statusTexts)
   const isOffered = useSession((session) => offersYourTurn(session) && !isYourTurn(session))
   const isRestart = useSession(({ origin }) => origin?.situation.yourTurn !== undefined)
-  const isInConclusion = usePlayback(({ concluded }) => concluded !== null && concluded !== 'end')
+  const isInConclusion = useIsTurnOffered()
   if (!isOffered || isInConclusion) return null
   return (
     <button type="button" className={`${controls.button} ${css.yourTurn}`} onClick={startYourTurn}>

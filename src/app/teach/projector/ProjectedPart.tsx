@@ -23,10 +23,20 @@ interface Props {
   readonly card?: ReactNode
   readonly marks?: ReactNode
   /** The drawing of the run, or a practice question. */
+  readonly hasOwnNotices?: boolean
   readonly children: ReactNode
 }
 
-export function ProjectedPart({ position, brief, caption, review = null, card, marks, children }: Props) {
+export function ProjectedPart({
+  position,
+  brief,
+  caption,
+  review = null,
+  card,
+  marks,
+  hasOwnNotices = false,
+  children,
+}: Props) {
   const { plan, index, part } = position
   const text = useText()
   const isLast = index === plan.parts.length - 1
@@ -42,6 +52,7 @@ export function ProjectedPart({ position, brief, caption, review = null, card, m
       isAsideNarrow={part.kind === 'practice'}
       link={isWork && !isShort(brief) && link}
       marks={marks}
+      hasOwnNotices={hasOwnNotices}
       hasSlides
       isLast={isLast}
     >

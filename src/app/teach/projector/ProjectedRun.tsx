@@ -56,9 +56,9 @@ function RunSlide({ pattern, run, attempt }: SlideProps & { readonly attempt?: A
   const review = attempt?.isRevealed ? attempt.review : null
   const brief = usePartBrief(position?.part, run)
   const hasTask = position ? asksForWork(position.part, brief) : attempt !== undefined
-  const card = (
-    <ProjectedStatus pattern={pattern} run={run} place={hasTask ? 'task' : hasTwoRuns ? 'below' : 'beside'} />
-  )
+  const place = hasTask ? 'task' : hasTwoRuns ? 'below' : 'beside'
+  const hasOwnNotices = !hasTask && !isExplaining
+  const card = <ProjectedStatus pattern={pattern} run={run} place={place} />
   const drawing = (
     <div className={css.run}>
       <div className={css.runView}>
@@ -78,7 +78,15 @@ function RunSlide({ pattern, run, attempt }: SlideProps & { readonly attempt?: A
   const marks = <ProjectedMarks pattern={pattern} run={run} />
   if (position)
     return (
-      <ProjectedPart position={position} brief={brief} caption={caption} review={review} card={card} marks={marks}>
+      <ProjectedPart
+        position={position}
+        brief={brief}
+        caption={caption}
+        review={review}
+        card={card}
+        marks={marks}
+        hasOwnNotices={hasOwnNotices}
+      >
         {drawing}
       </ProjectedPart>
     )
@@ -91,6 +99,7 @@ function RunSlide({ pattern, run, attempt }: SlideProps & { readonly attempt?: A
       }
       marks={marks}
       hasSlides={false}
+      hasOwnNotices={hasOwnNotices}
     >
       {drawing}
     </ProjectorFrame>

@@ -21,6 +21,7 @@ import { useOwnLines } from '../../lab/status/useOwnLines.ts'
 import { ScriptNote, useWhatIfEvents, WhatIfEvents } from '../../lab/status/WhatIfEvents.tsx'
 import { useWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
+import { Notices } from '../../ui/notices/Notices.tsx'
 import css from './ProjectedStatus.module.css'
 import { ShrinkToFit } from './ShrinkToFit.tsx'
 
@@ -74,6 +75,7 @@ export function ProjectedStatus({ pattern, run, place }: Props) {
       ) : (
         <p className={css.invitation}>{invitation}</p>
       )}
+      {place !== 'task' && <Notices />}
     </>
   )
   return (

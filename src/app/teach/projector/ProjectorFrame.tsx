@@ -39,6 +39,8 @@ interface Props {
   readonly hasSlides: boolean
   /** True for the slide that ends a course plan. */
   readonly isLast?: boolean
+  /** True if the children have a place for the notices, which otherwise lie over the drawing. */
+  readonly hasOwnNotices?: boolean
   readonly children: ReactNode
   readonly onReplay?: () => void
 }
@@ -56,6 +58,7 @@ export function ProjectorFrame(props: Props) {
     isAsideNarrow = false,
     hasSlides,
     isLast,
+    hasOwnNotices,
     children,
     onReplay,
   } = props
@@ -84,9 +87,11 @@ export function ProjectorFrame(props: Props) {
         {subhead}
         <div className={css.drawing}>{children}</div>
         {link}
-        <div className={css.notices}>
-          <Notices />
-        </div>
+        {!hasOwnNotices && (
+          <div className={css.notices}>
+            <Notices />
+          </div>
+        )}
       </main>
       {aside && (
         <section className={css.aside} data-narrow={isAsideNarrow} aria-label={m.walkthrough.label}>
