@@ -104,6 +104,7 @@ export function createComposer<State>(picture: Picture<State>): Composer<State> 
     const {
       links,
       messages: onLinks,
+      tear,
       isRushing,
     } = drawLinks(sheet, context, scene, { router, area: { width, height } })
     const { violationMarks = [] } = moment
@@ -125,7 +126,7 @@ export function createComposer<State>(picture: Picture<State>): Composer<State> 
     for (const { message, x, y } of shown) if (message !== undefined) messages.push({ id: message, x, y })
     const omitted = scene.omits ?? []
     const hasStillParts = parts.areStill
-    return { width, height, fit, shapes: shown, places, omitted, links, messages, isRushing, hasStillParts }
+    return { width, height, fit, shapes: shown, places, omitted, links, messages, tear, isRushing, hasStillParts }
   }
 }
 

@@ -2,7 +2,7 @@
 import { group } from 'd3-array'
 import type { Faults } from '../../sim/interventions/activeFaults.ts'
 import type { Paint, Sheet } from '../canvas/canvas.ts'
-import type { Size } from '../canvas/geometry.ts'
+import type { Point, Size } from '../canvas/geometry.ts'
 import { DASHES, messageColour, OUTLINE } from '../canvas/style.ts'
 import type { Context } from '../layout/part.ts'
 import { drawSign } from '../parts/badge.ts'
@@ -14,7 +14,7 @@ import { drawFaultMarks, type FaultyLink } from './faultMarks.ts'
 import { drawLabels } from './labels.ts'
 import type { Route } from './route.ts'
 import type { Router } from './router.ts'
-import { type Crossings, crossingOf, drawDivide, findDivide } from './tear.ts'
+import { type Crossings, crossingOf, drawTear, findDivide, type Tear, tearOfDivide } from './tear.ts'
 import { isRush, sightMessages, withoutOverlaps } from './traffic.ts'
 
 export interface DrawnLink {
@@ -29,6 +29,8 @@ export interface DrawnLink {
 export interface DrawnLinks {
   readonly links: readonly DrawnLink[]
   readonly messages: readonly DrawnMessage[]
+  /** Empty unless a straight line separates the sides of a partition. */
+  readonly tear: Tear
   /** True if so many messages flow that the picture's parts change faster than the eye can follow. */
   readonly isRushing: boolean
 }
@@ -56,6 +58,7 @@ export function drawLinks(
   const divide = faults.partition && findDivide(faults.partition, places)
   const partitioned = (faults.partition ?? []).flat()
   const crossings: Crossings = { blocked: [], open: [] }
+  const hiddenCrossings: Point[] = []
   const hasFaults = hasFaultyLinks(faults)
   const faulty: FaultyLink[] = []
   const links: DrawnLink[] = []
@@ -95,7 +98,7 @@ export function drawLinks(
     if (isSelectable) for (const [a, b] of pairs) links.push({ a, b, route, isVisible })
     const isBypass = divide && !isBlocked && !pairs.flat().every((node) => partitioned.includes(node))
     const bypass = isBypass ? crossingOf(route, divide) : null
-    if (bypass !== null) crossings.open.push(route.pointAt(bypass))
+    if (bypass !== null) (isVisible ? crossings.open : hiddenCrossings).push(route.pointAt(bypass))
     if (!isVisible) continue
 
     // A link belongs to both of its ends, so it is hidden with either one.
@@ -127,10 +130,11 @@ export function drawLinks(
   }
   // The tear belongs to the nodes that it separates, but must not vanish with one that a story hides.
   const separated = partitioned.filter((id) => places.has(id))
-  if (divide) drawDivide(root.identified('partition').within(...separated), divide, crossings)
+  const tear = divide ? tearOfDivide(divide, crossings, hiddenCrossings) : []
+  if (tear.length > 0) drawTear(root.identified('partition').within(...separated), tear)
   if (faulty.length > 0) drawFaultMarks(faulty, places)
   drawLabels(traffic.labels, moment, shapes, area)
-  return { links, messages: traffic.messages, isRushing }
+  return { links, messages: traffic.messages, tear, isRushing }
 }
 
 function hasFaultyLinks({ partition, cuts, drops, delays, duplicates, reorders }: Faults): boolean {

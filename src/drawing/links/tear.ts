@@ -1,5 +1,5 @@
 // A partition is drawn as a tear between its sides, and a cut as a short tear across its link.
-import { greatest, max, mean, min, range } from 'd3-array'
+import { greatest, max, mean, min, range, sort } from 'd3-array'
 import type { Canvas, Place } from '../canvas/canvas.ts'
 import { centreOf, distanceBetween, ORIGIN, type Point } from '../canvas/geometry.ts'
 import { pathThrough, pointOnCircle } from '../canvas/primitives.ts'
@@ -16,6 +16,9 @@ export interface Divide {
 const CLEARANCE = 44
 /** How far a tear extends past the outermost link that it crosses. */
 const OVERSHOOT = { single: 20, divide: 44, least: 6 }
+
+/** How far a tear stays from a working link that crosses it, and the length of its shortest piece. */
+const GAP = { reach: 18, shortestPiece: 8 }
 
 /** The directions to try if the line cannot face the centres of the two sides. */
 const NORMALS = range(24).map((step) => pointOnCircle(step / 24, 1))
@@ -51,26 +54,60 @@ const CROSSING_STEPS = 40
 /** Returns the fraction of a route at which it crosses the line, or null if it does not. */
 export function crossingOf(route: Route, { normal, offset }: Divide): number | null {
   const isBeyond = (step: number) => project(route.pointAt(step / CROSSING_STEPS), normal) > offset
-  const step = range(1, CROSSING_STEPS + 1).find((candidate) => isBeyond(candidate) !== isBeyond(0))
-  return step === undefined ? null : (step - 0.5) / CROSSING_STEPS
+  const startsBeyond = isBeyond(0)
+  for (let step = 1; step <= CROSSING_STEPS; step++)
+    if (isBeyond(step) !== startsBeyond) return (step - 0.5) / CROSSING_STEPS
+  return null
 }
 
-/** The points at which links cross the line. A link stays open if one of its nodes is on neither side. */
-export type Crossings = Record<'blocked' | 'open', Point[]>
+/** Where links cross a tear. A link stays open if one of its nodes is on neither side. */
+export type Crossings<Position = Point> = Record<'blocked' | 'open', Position[]>
 
-/** Draws one tear along the line, through the blocked links. Its ends stop halfway to the nearest open ones. */
-export function drawDivide(canvas: Canvas, { normal, offset }: Divide, { blocked, open }: Crossings): void {
-  if (blocked.length === 0) return
+/** The pieces of a tear, each as the corners of a zigzag. */
+export type Tear = readonly (readonly Point[])[]
+
+/**
+ * Returns the tear along the line, through the blocked links. Its ends stop halfway to the nearest open ones, including
+ * those that are `hidden` while idle. These get no gap, which would seem to let another link through.
+ */
+export function tearOfDivide(
+  { normal, offset }: Divide,
+  { blocked, open }: Crossings,
+  hidden: readonly Point[] = [],
+): Tear {
+  if (blocked.length === 0) return []
   const tangent = { x: -normal.y, y: normal.x }
   const positionOf = (point: Point) => project(point, tangent)
   const endAt = (direction: 1 | -1): Point => {
     const last = Math.max(...blocked.map((point) => direction * positionOf(point)))
-    const gaps = open.map((point) => direction * positionOf(point) - last).filter((gap) => gap > 0)
+    const gaps = [...open, ...hidden].map((point) => direction * positionOf(point) - last).filter((gap) => gap > 0)
     const overshoot = Math.max(OVERSHOOT.least, Math.min(OVERSHOOT.divide, ...gaps.map((gap) => gap / 2)))
     const position = direction * (last + overshoot)
     return { x: normal.x * offset + tangent.x * position, y: normal.y * offset + tangent.y * position }
   }
-  drawZigzag(canvas, endAt(-1), endAt(1))
+  const start = endAt(-1)
+  const along = (point: Point) => positionOf(point) - positionOf(start)
+  return tearAlong(createRoute([start, endAt(1)]), { blocked: blocked.map(along), open: open.map(along) })
+}
+
+/**
+ * Returns the tear along a line, with a gap for each open link. A gap narrows, by up to half, if that keeps a blocked link
+ * torn. Crossings are in px from the line's start.
+ */
+export function tearAlong(line: Route, { blocked, open }: Crossings<number>): Tear {
+  const edgeOfGap = (at: number, direction: 1 | -1) => {
+    const rooms = blocked.map((other) => direction * (other - at) - GAP.shortestPiece / 2)
+    return at + direction * Math.min(GAP.reach, ...rooms.filter((room) => room >= GAP.reach / 2))
+  }
+  const gaps = sort(open.filter((at) => at > 0 && at < line.length))
+  const starts = [0, ...gaps.map((at) => edgeOfGap(at, 1))]
+  const ends = [...gaps.map((at) => edgeOfGap(at, -1)), line.length]
+  const pieces = starts.flatMap((from, index) => {
+    const to = ends[index] as number
+    return Math.round(to - from) >= GAP.shortestPiece ? [zigzagAlong(line, from, to)] : []
+  })
+  // The gaps must not hide the partition itself.
+  return pieces.length > 0 ? pieces : [zigzagAlong(line)]
 }
 
 /** Draws a short tear across the middle of a link. */
@@ -84,12 +121,21 @@ export function drawPartialCut(canvas: Canvas, route: Route): void {
 }
 
 function drawZigzag(canvas: Canvas, from: Point, to: Point): void {
-  drawTear(canvas, createRoute([from, to]))
+  drawTear(canvas, [zigzagAlong(createRoute([from, to]))])
 }
 
-export function drawTear(canvas: Canvas, line: Route): void {
+/** Returns the corners of a line's zigzag, between two distances (px). Its teeth stay in place when a gap opens. */
+function zigzagAlong(line: Route, from = 0, to = line.length): Point[] {
   const steps = Math.max(4, Math.round(line.length / 13))
   const depth = Math.min(4, line.length / 8)
-  const path = pathThrough(range(steps + 1).map((step) => line.pointAt(step / steps, step % 2 === 0 ? depth : -depth)))
+  const first = (from / line.length) * steps
+  const last = (to / line.length) * steps
+  return [first, ...range(Math.floor(first) + 1, last), last].map((step) =>
+    line.pointAt(step / steps, depth * (2 * Math.abs((step % 2) - 1) - 1)),
+  )
+}
+
+export function drawTear(canvas: Canvas, tear: Tear): void {
+  const path = tear.map(pathThrough).join('')
   canvas.add('tear', { layer: 'box', ...ORIGIN, path, stroke: 'var(--network-fault)', strokeWidth: OUTLINE.strong })
 }

@@ -14,6 +14,10 @@ export function partOf(target: EventTarget): TopologyPart | null {
   return a !== undefined && b !== undefined ? { kind: 'link', a, b } : null
 }
 
+export function isTear(target: EventTarget): boolean {
+  return target instanceof Element && target.hasAttribute('data-tear')
+}
+
 export function elementOf(root: HTMLElement | null, part: TopologyPart): SVGGElement | undefined {
   const elements = root?.querySelectorAll<SVGGElement>('g[data-node], g[data-a]') ?? []
   return [...elements].find((element) => isSameSelection(partOf(element), part))

@@ -3,7 +3,7 @@ import type { MouseEvent, RefObject } from 'react'
 import type { Targets } from '../geometry/targets.ts'
 import type { Observable } from '../observable.ts'
 import type { Selection } from '../selection.ts'
-import { elementOf, partOf, pointerPositionOf } from './elements.ts'
+import { elementOf, isTear, partOf, pointerPositionOf } from './elements.ts'
 import { MESSAGE_RADIUS_OVER_NODE } from './gestures.ts'
 import { nearestLinks, nodeAt, TIE_MARGINS, TOUCH_RADIUS } from './hitTest.ts'
 import type { MessageLayer } from './messageLayer.ts'
@@ -23,13 +23,14 @@ export interface PointerTargetOptions {
 export function createPointerTargets({ dispatcher, layout, root, messages, hover, isPlaying }: PointerTargetOptions) {
   /**
    * Returns what is under the pointer, most likely first: a message, a node, then the nearest links. A message needs a
-   * closer hit when it is over a node.
+   * closer hit when it is over a node. A partition's tear hides the links and messages under it.
    */
   function targetsAt(event: MouseEvent<HTMLElement>, pointerType: string): Selection[] {
     const point = pointerPositionOf(event)
     const part = partOf(event.target)
     // The element under the pointer may be a node's name, label, badge or crown.
     const node = nodeAt(layout, point) ?? (part?.kind === 'node' ? part : null)
+    if (!node && isTear(event.target)) return []
     const id = messages.current.messageAt(point.x, point.y, node ? MESSAGE_RADIUS_OVER_NODE : TOUCH_RADIUS)
     const links = nearestLinks(layout, point, TIE_MARGINS[pointerType === 'touch' ? 'touch' : 'mouse'])
     const message: Selection | null = id === null ? null : { kind: 'message', id }

@@ -4,7 +4,7 @@ import { type FocusEvent, type KeyboardEvent, type MouseEvent, type PointerEvent
 import type { Point } from '../geometry/boxes.ts'
 import type { Targets } from '../geometry/targets.ts'
 import { isSameSelection, type Selection, type TopologyPart } from '../selection.ts'
-import { centreOf, elementOf, partOf, pointerPositionOf, toDrawingPoint, toViewportPoint } from './elements.ts'
+import { centreOf, elementOf, isTear, partOf, pointerPositionOf, toDrawingPoint, toViewportPoint } from './elements.ts'
 import type { Gestures } from './gestures.ts'
 import { isBundle, type LinkChoice, TOUCH_RADIUS } from './hitTest.ts'
 import { commandForKey, type Direction, findNextFocus } from './keyBindings.ts'
@@ -67,6 +67,7 @@ export function useInputHandlers(options: InputHandlerOptions) {
       // The pointer usually rests after a click, and the tooltip would cover what happens next.
       if (event.detail > 0) setHover(null)
       if (hasModifier && target?.kind === 'node') dispatcher.toggleMark(target.id)
+      else if (!target && isTear(event.target)) onMenu(null, menuAt)
       else if (offersChoices && target?.kind === 'link' && links.length > 1)
         onMenu({ kind: 'linkChoice', links, choose, ...all }, menuAt)
       else choose(target)

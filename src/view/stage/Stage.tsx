@@ -141,7 +141,9 @@ export function Stage(props: Props) {
               />
             )
           })}
-          {boundary && <BoundaryLine boundary={boundary} />}
+          {boundary && (
+            <BoundaryLine boundary={boundary} layout={layout} faults={faults} hasMenu={props.onMenu !== undefined} />
+          )}
           {[...layout.nodes.values()].map((node) => (
             <StageNode
               key={node.id}

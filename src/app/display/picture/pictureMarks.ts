@@ -7,6 +7,7 @@ import { type Box, centreOf, distanceBetween, type Point, sizeOf } from '../../.
 import { RADIUS } from '../../../drawing/canvas/style.ts'
 import type { Drawing } from '../../../drawing/compose.ts'
 import type { DrawnMessage } from '../../../drawing/links/drawMessages.ts'
+import type { Tear } from '../../../drawing/links/tear.ts'
 import type { MessageLayer } from '../../../view/input/messageLayer.ts'
 
 /** The bounding box of something drawn. `x` and `y` are its centre. */
@@ -36,15 +37,17 @@ export interface MarkSource {
   /** Nodes, and the other parts that a story can highlight. */
   boxes(): readonly MarkedBox[]
   links(): readonly MarkedLink[]
+  tear(): Tear
   messages(): readonly DrawnMessage[]
 }
 
 export interface PictureMarks {
   readonly boxes: readonly MarkedBox[]
   readonly links: readonly MarkedLink[]
+  readonly tear: Tear
 }
 
-const NO_MARKS: PictureMarks = { boxes: [], links: [] }
+const NO_MARKS: PictureMarks = { boxes: [], links: [], tear: [] }
 
 /**
  * Reads the marks after every render, since any frame may move the picture's parts. The result keeps its identity until
@@ -53,7 +56,7 @@ const NO_MARKS: PictureMarks = { boxes: [], links: [] }
 export function usePictureMarks(source: MarkSource): PictureMarks {
   const [marks, setMarks] = useState(NO_MARKS)
   useLayoutEffect(() => {
-    const current = { boxes: source.boxes(), links: source.links() }
+    const current = { boxes: source.boxes(), links: source.links(), tear: source.tear() }
     if (JSON.stringify(current) !== JSON.stringify(marks)) setMarks(current)
   })
   return marks
@@ -83,6 +86,7 @@ export function createDrawingMarks(drawing: RefObject<Drawing | null>): MarkSour
         points: route.points.map(pointToPx),
         isHidden: !isVisible,
       })),
+    tear: () => (drawing.current?.tear ?? []).map((corners) => corners.map(pointToPx)),
     messages: () => (drawing.current?.messages ?? []).map((message) => ({ ...message, ...pointToPx(message) })),
   }
 }

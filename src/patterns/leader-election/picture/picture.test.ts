@@ -1,4 +1,5 @@
 // Checks that the picture shows the mechanism of each algorithm.
+import { range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { drawSample } from '../../../../tests/patterns/drawings.ts'
 import { describePicture, finalSample } from '../../../../tests/patterns/pictures.ts'
@@ -113,6 +114,11 @@ test.each([
   ['split-brain', 1600],
 ])('the partition of %s is a single tear', (situation, ms) => {
   expect(shapesAt(situation, ms).flatMap(({ key }) => (key.endsWith('/tear') ? key : []))).toEqual(['partition/tear'])
+})
+
+test('in the opening, the tear opens for the links from the client to n4 and n5, only while they are in use', () => {
+  const counts = range(2200, 2800, 20).map((ms) => drawSample(picture, sampleAt('first-election', ms))[0]?.tear.length)
+  expect(new Set(counts)).toEqual(new Set([1, 2, 3]))
 })
 
 test.each([500, 1200, 3500])(

@@ -59,7 +59,7 @@ function pointBeyondStart(line: readonly Point[]): Point {
   return { x: start.x + (dx / distance) * EXTENSION_LENGTH, y: start.y + (dy / distance) * EXTENSION_LENGTH }
 }
 
-function segmentsIntersect(a: Point, b: Point, c: Point, d: Point): boolean {
+export function segmentsIntersect(a: Point, b: Point, c: Point, d: Point): boolean {
   const isClockwise = (p: Point, q: Point, r: Point) => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x) > 0
   return isClockwise(a, c, d) !== isClockwise(b, c, d) && isClockwise(a, b, c) !== isClockwise(a, b, d)
 }

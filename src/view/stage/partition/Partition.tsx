@@ -3,11 +3,13 @@
 import { useMemo } from 'react'
 import { pathThrough } from '../../../drawing/canvas/primitives.ts'
 import { KitShapes } from '../../../drawing/KitShapes.tsx'
-import { createRoute } from '../../../drawing/links/route.ts'
 import { drawTear } from '../../../drawing/links/tear.ts'
+import type { Faults } from '../../../sim/interventions/activeFaults.ts'
 import { findNodes, type Targets } from '../../geometry/targets.ts'
+import { TearTarget } from '../../input/partition/TearTarget.tsx'
 import { computeBoundary, type PartitionBoundary } from './boundary.ts'
 import styles from './Partition.module.css'
+import { tearOfBoundary } from './tearOfBoundary.ts'
 
 type Groups = readonly (readonly string[])[]
 
@@ -39,12 +41,19 @@ export function PartitionSides({ boundary }: { boundary: PartitionBoundary | nul
   )
 }
 
-export function BoundaryLine({ boundary }: { boundary: PartitionBoundary }) {
+interface BoundaryLineProps {
+  readonly boundary: PartitionBoundary
+  readonly layout: Targets
+  readonly faults: Faults
+  readonly hasMenu: boolean
+}
+
+export function BoundaryLine({ boundary, layout, faults, hasMenu }: BoundaryLineProps) {
+  const tear = useMemo(() => tearOfBoundary(boundary, layout, faults), [boundary, layout, faults])
   return (
-    <KitShapes
-      draw={(canvas) => {
-        for (const line of boundary.lines) drawTear(canvas, createRoute(line))
-      }}
-    />
+    <>
+      <KitShapes draw={(canvas) => drawTear(canvas, tear)} />
+      {hasMenu && <TearTarget tear={tear} />}
+    </>
   )
 }

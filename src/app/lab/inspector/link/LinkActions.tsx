@@ -3,6 +3,7 @@ import { useMessages } from '../../../ui/i18n/messages.ts'
 import { useNodeNames } from '../../../ui/i18n/useNodeNames.ts'
 import css from '../Inspector.module.css'
 import { type ToolButton, ToolButtons } from '../ToolButtons.tsx'
+import { HealButton } from './HealButton.tsx'
 
 interface Props {
   readonly a: string
@@ -28,7 +29,10 @@ export function LinkActions({ a, b, isCut }: Props) {
   ]
   return (
     <section className={css.section} aria-label={inspector.actions}>
-      <ToolButtons target={target} tools={commonTools} />
+      <div className={css.actions}>
+        <HealButton a={a} b={b} />
+        <ToolButtons target={target} tools={commonTools} />
+      </div>
       <details className={css.more}>
         <summary>{inspector.moreActions}</summary>
         <ToolButtons target={target} tools={moreTools} />

@@ -5,6 +5,7 @@ import { type Challenge, findChallenge } from '../../../../pattern-api/challenge
 import { currentBranch, redoMove, undoMove } from '../../../../session/branches/tree.ts'
 import { usePlayback } from '../../../../session/playback/playback.ts'
 import { useSession } from '../../../../session/store.ts'
+import { findBarrier } from '../../../../sim/interventions/activeFaults.ts'
 import { hostsOf } from '../../../../sim/interventions/hosts.ts'
 import { createWording } from '../../../../sim/interventions/wording/wording.ts'
 import { eventAt } from '../../../../sim/replay/traceBuffer.ts'
@@ -112,15 +113,14 @@ function linkGroups(target: Extract<TopologyPart, { kind: 'link' }>, context: Me
     actionItem(applyTool(tool, target, frame, from), { icon, ...(key && { key }) }, context)
   // The cut tool is a toggle. On a link that is already cut, it returns an action that ends the cut.
   const cut = applyTool({ kind: 'cut' }, target, frame)
-  const isPartitioned = frame.faults.partition?.some((side) => side.includes(a) !== side.includes(b))
   return [
     [inspectItem(target, stageActionTexts(m).inspectLink(sentenceNameOf(a), sentenceNameOf(b)), context)],
     [
+      findBarrier(frame.faults, a, b) === 'partition' ? healItem(context) : null,
       toolItem({ kind: 'cut' }, cut?.type === 'end' ? 'heal' : 'cut', 'X'),
       ...(cut?.type === 'end'
         ? []
         : [a, b].map((end) => toolItem({ kind: 'cut', choice: 'one' }, 'oneWay', undefined, end))),
-      isPartitioned ? healItem(context) : null,
     ],
     [
       toolItem({ kind: 'drop' }, 'drop'),

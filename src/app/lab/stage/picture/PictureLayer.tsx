@@ -3,6 +3,7 @@
 import { groups } from 'd3-array'
 import { useMemo, useRef } from 'react'
 import { pathThrough } from '../../../../drawing/canvas/primitives.ts'
+import { TearTarget } from '../../../../view/input/partition/TearTarget.tsx'
 import { type ToolInputProps, useToolInput } from '../../../../view/input/useToolInput.tsx'
 import { displayedNode } from '../../../../view/patternStyles.ts'
 import { isSameSelection, type TopologyPart } from '../../../../view/selection.ts'
@@ -75,6 +76,7 @@ export function PictureLayer({ name, drawn, controls, context }: Props) {
               </g>
             )
           })}
+          {marks.tear.length > 0 && <TearTarget tear={marks.tear} />}
           {[...targets.nodes.values()].map((box) => {
             const { id, role } = box
             const node = displayedNode(patternStyles, box, snapshot)
