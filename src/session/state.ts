@@ -34,7 +34,7 @@ export interface Opening {
   readonly atUs: number
   readonly speed: number | 'auto'
   readonly playing: boolean
-  /** The run of the story's step that was opened. It stays in a “what if?”, and once the user has taken control. */
+  /** The run of the story's step that was opened. It stays in a “what if?”, and when the step is opened in the lab. */
   readonly story?: Run | undefined
   /** True if the user's first fault may stop the script of a situation. It never does in a run that someone has sent. */
   readonly allowsTakeOver: boolean

@@ -25,7 +25,7 @@ const unchanged = Object.entries(RELEASED).flatMap(([engine, hashes]) =>
 test.each(Object.entries(CORRECTED_PATTERNS))('the upgrade notes name what engine %s corrected', (engine, ids) => {
   const notes = readFileSync(`${import.meta.dirname}/../../docs/upgrading.md`, 'utf8')
   const section = notes.split(/^#+ /m).find((text) => text.startsWith(`Patterns corrected in engine ${engine}\n`))
-  expect(section && [...section.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, id]) => id)).toEqual(ids)
+  expect(section && [...section.matchAll(/`([a-z-]+)`/g)].map(([, id]) => id)).toEqual(ids)
 })
 
 test('the patterns that engine 5 corrected have its hashes', () => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { isFaultOrRepairIn } from '../../src/pattern-api/faultActions.ts'
 import { resolveSettings } from '../../src/pattern-api/settings.ts'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
-import { registry } from '../../src/patterns/registry.ts'
+import { primer, registry } from '../../src/patterns/registry.ts'
 import { baselineOf } from '../../src/runs/storyScript.ts'
 import { type Intervention, startTime } from '../../src/sim/intervention.ts'
 import { printIntervention } from '../../src/sim/interventions/syntax/print.ts'
@@ -13,7 +13,7 @@ import { startWhatIf } from './askWhatIf.ts'
 /** The only line of any story that continues a fault. It holds a ramp that starts at 1 s. */
 const PLATEAU = 'traffic x4 from 6s'
 
-const patterns = await Promise.all(registry.map(({ id }) => loadPattern(id)))
+const patterns = await Promise.all([primer, ...registry].map(({ id }) => loadPattern(id)))
 const cases = patterns
   .flatMap(
     (pattern) => pattern?.walkthroughs?.map(({ id, steps }) => ({ path: `${pattern.card.id}/${id}`, steps })) ?? [],
