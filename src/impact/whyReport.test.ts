@@ -33,16 +33,20 @@ test('a skipped record is a failure, which committing after processing prevents'
   expect(impact?.says.en).toMatch(/skipped 1 record.*“After processing”/)
 })
 
-test.each([
-  'crash n2 at 900ms',
-  'crash n2 at 3s',
-  'crash n2 at 12s',
-  'drop 10% on * from 3s',
-  'drop 10% on * from 12s',
-])('a cluster that its latency has stopped is already down under “%s”', { tags: 'long' }, async (line) => {
-  const impact = await reportImpact(...(await runOf('leader-election', [line], 20, { latency: 400 })))
-  expect(impact).toMatchObject({ alreadyDown: true, kind: 'unnoticed', status: { level: 'stopped' } })
-  expect(impact?.status.says.en).toMatch(/^A round trip between servers takes about 802\sms/)
+test.each(['crash n2 at 3s', 'crash n2 at 12s', 'drop 10% on * from 3s', 'drop 10% on * from 12s'])(
+  'a cluster that its latency has stopped is already down under “%s”',
+  { tags: 'long' },
+  async (line) => {
+    const impact = await reportImpact(...(await runOf('leader-election', [line], 20, { latency: 400 })))
+    expect(impact).toMatchObject({ alreadyDown: true, kind: 'unnoticed', status: { level: 'stopped' } })
+    expect(impact?.status.says.en).toMatch(/^A round trip between servers takes about 802\sms/)
+  },
+)
+
+test('a harmless warning does not turn an early loss into a stop', async () => {
+  const lines = ['drop 95% on * from 60ms']
+  const impact = await reportImpact(...(await runOf('load-balancing', lines, 8, { checkInterval: 460 })))
+  expect(impact?.status).toMatchObject({ level: 'degraded', says: { en: expect.stringContaining('95%') } })
 })
 
 test('a healthy run without requests is not already down', async () => {
@@ -54,8 +58,8 @@ test('a breaker that an operator closes again is no longer held to its stop', as
   const lines = [
     'do breaker forceOpen at 1s',
     'ask client request at 2s',
-    'skew client +1s at 3s',
-    'do breaker reset at 4s',
+    'skew client +1s at 4.5s',
+    'do breaker reset at 5s',
   ]
   const impact = await reportImpact(...(await runOf('circuit-breaker', lines, 6, { requestRate: 0 })))
   expect(impact?.status.level).toBe('working')

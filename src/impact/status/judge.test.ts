@@ -136,9 +136,9 @@ test.each(['3s', '600ms'])('a system that was healthy before its crash at %s kee
 })
 
 test('a stop from before the first fault ends when a request is served', () => {
-  const status: StatusRules['status'] = ({ t }) => (t < 2 * US_PER_S ? say('stopped', 'Not yet.', 'Pas encore.') : FINE)
-  const at = statusesOf({ status }, ['pause service from 1s to 4s'], { callTimeout: 5000 })
-  expect([at(1.5), at(3), at(5)]).toEqual([
+  const status: StatusRules['status'] = ({ t }) => (t < 4 * US_PER_S ? say('stopped', 'Not yet.', 'Pas encore.') : FINE)
+  const at = statusesOf({ status }, ['pause service from 3s to 6s'], { callTimeout: 5000 })
+  expect([at(3.5), at(5), at(7)]).toEqual([
     'stopped: Not yet.',
     expect.stringMatching(/^stopped: The service is paused\./),
     'working: All is well.',

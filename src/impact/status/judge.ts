@@ -122,7 +122,7 @@ export function createJudge(
       return write(withoutClients(present, clients), present)
     const ruling = rule(present, inForce.lines)
     // A fault does not improve a stopped system.
-    if (rules && ruling.level !== 'stopped' && firstFault && isStillStopped(log, firstFault, t, warning !== undefined))
+    if (rules && ruling.level !== 'stopped' && firstFault && isStillStopped(log, firstFault, t))
       return write({ ...overrule(present, moment, 0), level: 'stopped', countedFrom: 0 }, present)
     const status = ruling.level === 'working' ? ruling : count(ruling, present, moment)
     // Under a setting that cannot work, a backlog or a recovery that no action explains may never end.

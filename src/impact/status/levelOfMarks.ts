@@ -30,13 +30,14 @@ export interface FirstFault {
   readonly levelBefore: Level | null | undefined
 }
 
-/** True if the system was stopped before its first fault, and has served nothing since. `isWarned` if its settings cannot work. */
-export function isStillStopped(log: FullRequestLog, fault: FirstFault, t: number, isWarned: boolean): boolean {
+/** True if the system was stopped before its first fault, and has served nothing since. */
+export function isStillStopped(log: FullRequestLog, fault: FirstFault, t: number): boolean {
+  // Without such a request, the system may only have been starting.
+  if (countSent(log, fault.at - WELL_BEFORE_US) === 0) return false
   const served = countServed(log, t)
-  if (fault.levelBefore === 'stopped') return countSent(log, t) > 0 && served === countServed(log, fault.at - 1)
+  if (fault.levelBefore === 'stopped') return served === countServed(log, fault.at - 1)
   // The fault may come before enough requests have failed to show the stop.
-  const wasTried = countSent(log, fault.at - (isWarned ? 1 : WELL_BEFORE_US)) > 0
-  return served === 0 && wasTried && countEnded(log, t) >= FAILURES_TO_STOP
+  return served === 0 && countEnded(log, t) >= FAILURES_TO_STOP
 }
 
 /** True if, of the latest requests sent at `from` or later, several have timed out, or most have failed or stay unanswered. */
