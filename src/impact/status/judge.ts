@@ -69,6 +69,7 @@ export function createJudge(
   const hasTraffic = Boolean(pattern.openDesign) || pattern.parameters.some(({ id }) => id === 'requestRate')
   const fitWords = createFitter(topology)
 
+  /** Returns the pattern's ruling. Only `stopped` keeps its level under a fault that the rules neither examine nor absorb. */
   function rule(present: Present, lines: readonly Intervention[]): Ruling {
     const ruling = rules?.status(present)
     if (!rules || !ruling) return fallbackRuling(present, lines)
@@ -90,6 +91,7 @@ export function createJudge(
     return { ...counted, level: levelOfMarks(recent.ended, present), countedFrom: since }
   }
 
+  /** Returns the status in its final words, with the work that was lost. Lost work is never `working`. */
   function write(counted: Counted, present: Present): Judged {
     const { says, effect, mechanism, isCounted: _, refusesOnPurpose: __, ...status } = counted
     const loss = rules?.findLoss?.(present)
@@ -115,23 +117,49 @@ export function createJudge(
     return count(cause, present, { ...moment, since: from, baseline: NO_BASELINE })
   }
 
-  return (moment) => {
-    const { t, inForce, since, firstFault, previous } = moment
-    const present = presentOf(moment, topology)
-    if (hasTraffic && hasServers && clients.length > 0 && !clients.some(present.isRunning))
-      return write(withoutClients(present, clients), present)
-    const ruling = rule(present, inForce.lines)
-    // A fault does not improve a stopped system.
-    if (rules && ruling.level !== 'stopped' && firstFault && isStillStopped(log, firstFault, t))
-      return write({ ...overrule(present, moment, 0), level: 'stopped', countedFrom: 0 }, present)
-    const status = ruling.level === 'working' ? ruling : count(ruling, present, moment)
-    // Under a setting that cannot work, a backlog or a recovery that no action explains may never end.
-    const isDoubtful = warning && (ruling.kind === 'behind' || (ruling.level === 'degraded' && since <= 0))
-    if (ruling.level !== 'working' && !isDoubtful) return write(status, present)
-    const workingSince = previous?.workingSince ?? t
-    const from = Math.max(since, workingSince)
+  /** Returns the ruling, or overrules it if the requests that were sent since it began refute it. */
+  function checkAgainstMarks(ruling: Counted, present: Present, moment: Moment): Judged {
+    const workingSince = moment.previous?.workingSince ?? moment.t
+    const from = Math.max(moment.since, workingSince)
     const isRefuted = refutesWorking(log, from, present, ruling)
-    return { ...write(isRefuted ? overrule(present, moment, from) : status, present), workingSince }
+    return { ...write(isRefuted ? overrule(present, moment, from) : ruling, present), workingSince }
+  }
+
+  /** The status while no client is running. Nothing tests the system, so it has no level. */
+  function findUntested(present: Present): Judged | undefined {
+    const isUntested = hasTraffic && hasServers && clients.length > 0 && !clients.some(present.isRunning)
+    return isUntested ? write(withoutClients(present, clients), present) : undefined
+  }
+
+  /** The stop from before the first fault, if the ruling hides it. A fault does not improve a stopped system. */
+  function findEarlierStop(ruling: Ruling, present: Present, moment: Moment): Judged | undefined {
+    const { firstFault, t } = moment
+    if (!rules || ruling.level === 'stopped' || !firstFault || !isStillStopped(log, firstFault, t)) return undefined
+    return write({ ...overrule(present, moment, 0), level: 'stopped', countedFrom: 0 }, present)
+  }
+
+  /** A `working` ruling, unless the marks refute it. */
+  function findWorking(ruling: Ruling, present: Present, moment: Moment): Judged | undefined {
+    return ruling.level === 'working' ? checkAgainstMarks(ruling, present, moment) : undefined
+  }
+
+  /** A backlog, or a recovery that no action explains, unless the marks refute it. Under a warning, it may never end. */
+  function findDoubtfulRecovery(ruling: Ruling, present: Present, moment: Moment): Judged | undefined {
+    const isRecovery = ruling.kind === 'behind' || (ruling.level === 'degraded' && moment.since <= 0)
+    return warning && isRecovery ? checkAgainstMarks(count(ruling, present, moment), present, moment) : undefined
+  }
+
+  return (moment) => {
+    const present = presentOf(moment, topology)
+    const untested = findUntested(present)
+    if (untested) return untested
+    const ruling = rule(present, moment.inForce.lines)
+    return (
+      findEarlierStop(ruling, present, moment) ??
+      findWorking(ruling, present, moment) ??
+      findDoubtfulRecovery(ruling, present, moment) ??
+      write(count(ruling, present, moment), present)
+    )
   }
 }
 
@@ -167,7 +195,6 @@ function isOpen(faults: Faults, from: string, to: string): boolean {
   return !losesAll && !findBarrier(faults, from, to)
 }
 
-/** Nothing tests the system, so there is no level. */
 function withoutClients({ nodes }: Present, [client = '', ...others]: readonly string[]): Ruling {
   const [isOut, estHors] =
     nodes[client]?.status === 'paused' ? ['is paused', 'est en pause'] : ['is down', 'est en panne']
