@@ -1,7 +1,7 @@
 // What a run's lines have broken at an instant. Times are in µs.
 
 import { type Intervention, startTime } from '../../sim/intervention.ts'
-import { type Faults, faultsAt, isActive } from '../../sim/interventions/activeFaults.ts'
+import { activeLines, type Faults, faultsAt } from '../../sim/interventions/activeFaults.ts'
 import { boundariesOf } from '../../sim/interventions/boundaries.ts'
 import { expandAllHosts } from '../../sim/interventions/hosts.ts'
 import type { Topology } from '../../sim/model.ts'
@@ -30,8 +30,9 @@ const endOfSlowCall = ({ at, byUs, calls }: Extract<Intervention, { kind: 'slowC
 function faultsInForce(interventions: readonly Intervention[], topology: Topology, t: number): FaultsInForce {
   const faults = faultsAt(expandAllHosts(interventions, topology.nodes), t)
   const { skewUs } = faultsAt(interventions, t)
+  const active = new Set(activeLines(interventions, t))
   const isInForce = (line: Intervention): boolean => {
-    if (isActive(line, t, interventions)) return true
+    if (active.has(line)) return true
     if (line.kind === 'slowCall') return line.at <= t && t < endOfSlowCall(line)
     // No repair undoes these.
     return (line.kind === 'diskLose' || line.kind === 'diskCorrupt') && line.at <= t

@@ -1,5 +1,5 @@
 import type { Intervention } from '../intervention.ts'
-import { isActive } from '../interventions/activeFaults.ts'
+import { activeLines } from '../interventions/activeFaults.ts'
 import { printIntervention } from '../interventions/syntax/print.ts'
 import type { TraceEvent } from '../trace.ts'
 
@@ -12,7 +12,7 @@ export function describeActiveFaults(
   trace: readonly TraceEvent[],
   t: number,
 ): string[] {
-  const active = interventions.filter((line) => isActive(line, t, interventions))
+  const active = activeLines(interventions, t)
   const partitions = active.filter(({ kind }) => kind === 'partition')
   const others = active.filter(({ kind }) => kind !== 'partition')
   const crashes = new Map<string, Intervention>()

@@ -51,9 +51,7 @@ export function isFullyConnected({ partition, cuts }: Pick<Faults, 'partition' |
  */
 export function faultsAt(interventions: readonly Intervention[], t: number): Faults {
   // Sort by start time. Interventions that start together keep their order in the list.
-  const active = interventions
-    .filter((intervention) => isActive(intervention, t, interventions))
-    .sort((a, b) => startTime(a) - startTime(b))
+  const active = activeLines(interventions, t).sort((a, b) => startTime(a) - startTime(b))
   const ofKind = <K extends Intervention['kind']>(...kinds: K[]) =>
     active.filter((intervention): intervention is Extract<Intervention, { kind: K }> =>
       (kinds as string[]).includes(intervention.kind),
@@ -108,6 +106,15 @@ function skewAt(interventions: readonly Intervention[], t: number): Record<strin
  */
 export function isActive(line: Intervention, t: number, script: readonly Intervention[]): boolean {
   return ('from' in line || line.kind === 'partition') && startTime(line) <= t && t < endTime(line, script)
+}
+
+/** Returns the lines for which `isActive` holds, in the script's order. */
+export function activeLines(script: readonly Intervention[], t: number): Intervention[] {
+  // Finding a partition's end takes a pass over the script, and only the latest to have begun can be in force.
+  let latest: Extract<Intervention, { kind: 'partition' }> | undefined
+  for (const line of script)
+    if (line.kind === 'partition' && line.at <= t && line.at >= (latest?.at ?? 0)) latest = line
+  return script.filter((line) => (line.kind !== 'partition' || line === latest) && isActive(line, t, script))
 }
 
 /** True if `line` ends `fault` when it comes later. There is one partition at a time, so the next one ends it too. */

@@ -1,6 +1,7 @@
 // The layout of the space-time diagram: node names on the left, flags for interventions and violations above, lanes in
 // the middle, and the time axis and legend below.
 import type { Intervention } from '../../sim/intervention.ts'
+import { endTime } from '../../sim/interventions/activeFaults.ts'
 import { flightProgress } from '../../sim/replay/runSnapshot.ts'
 import { textWidth } from '../statechart/measureText.ts'
 import type { LaneRow } from '../timeline/lanes/lanePaths.ts'
@@ -35,26 +36,21 @@ export interface PartitionSpan {
   readonly sides: readonly number[]
 }
 
-/** Returns the periods during which the network is partitioned. Each lasts until the next partition or heal. */
+/** Returns the periods during which the network is partitioned. */
 export function partitionsOf(
   interventions: readonly Intervention[],
   rows: readonly LaneRow[],
   untilUs: number,
 ): readonly PartitionSpan[] {
-  const changes = interventions
-    .filter((change) => change.kind === 'partition' || change.kind === 'heal')
+  return interventions
+    .filter((line) => line.kind === 'partition')
     .sort((a, b) => a.at - b.at)
-  return changes.flatMap((change, k) => {
-    const to = Math.min(changes[k + 1]?.at ?? untilUs, untilUs)
-    if (change.kind !== 'partition' || to <= change.at) return []
-    return [
-      {
-        from: change.at,
-        to,
-        sides: rows.map(({ id }) => change.groups.findIndex((group) => group.includes(id))),
-      },
-    ]
-  })
+    .map((partition) => ({
+      from: partition.at,
+      to: Math.min(endTime(partition, interventions), untilUs),
+      sides: rows.map(({ id }) => partition.groups.findIndex((group) => group.includes(id))),
+    }))
+    .filter(({ from, to }) => from < to)
 }
 
 export const FLAGS_PX = 28
