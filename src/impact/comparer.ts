@@ -10,7 +10,7 @@ import { faultsUntil, healthyRunOf } from './faults.ts'
 import { type ImpactKind, kindOf, type Period } from './kind.ts'
 import { createObserver, type Observation, type Observer } from './observer.ts'
 import { summarizeRequests } from './requestSummary.ts'
-import { countSent, isServed, markAt } from './status/requestLog.ts'
+import { countSent, countServed } from './status/requestLog.ts'
 import type { StatusChange, StatusHistory } from './status/statusHistory.ts'
 
 export interface Difference extends Omit<Observation, 'history'> {
@@ -56,16 +56,12 @@ export function createComparer(first: Run, pattern: Pattern): Comparer {
       ...periods,
       faults,
       healthyNodes: usual.lastNodes,
-      isAlreadyDown: periods.healthy.status.level === 'stopped' && !hasServed(usual),
+      isAlreadyDown: periods.healthy.status.level === 'stopped' && countServed(usual.history.requests, usual.t) === 0,
       kind: kindOf(periods.run, periods.healthy, unsent),
     }
   }
 
   return { pattern, topology: pattern.topology(settings, first.variant, first.seed), observe, compare }
-}
-
-function hasServed({ history: { requests }, t }: Observation): boolean {
-  return requests.marks.some((_, index) => isServed(markAt(requests, index, t)))
 }
 
 function periodOf(history: StatusHistory, from: number, to: number): Period {

@@ -7,6 +7,7 @@ import { FAULT_NAMES } from '../designer/faultNames.ts'
 import type { FailureCount, Severity } from '../designer/measurements/measurements.ts'
 import { objectivesById } from '../designer/objectives/claimsOf.ts'
 import { describeObjective } from '../designer/objectives/wording.ts'
+import { quote } from '../runs/why/texts.ts'
 import { US_PER_MS } from '../sim/time.ts'
 import { formatDuration } from '../text/durations.ts'
 import { capitalize } from '../text/grammar.ts'
@@ -407,7 +408,7 @@ export function describeSpike(
   const titles = [...objectivesById(design)]
     .filter(([id]) => spike.verdicts[id] === 'violated')
     .map(([, objective]) => describeObjective(objective).title)
-  const missed = joinPhrases(titles.map(({ en, fr }) => ({ en: `“${en}”`, fr: `« ${fr} »` })))
+  const missed = joinPhrases(titles.map(quote))
   return after(
     titles.length > 0
       ? {

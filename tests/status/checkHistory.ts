@@ -1,6 +1,5 @@
 // Checks what only a whole history shows: a level that flaps or miscounts, lost work that goes unsaid, and missing levels. Times are in µs.
 import { maskNumbers } from '../../src/app/display/status/holdStatus.ts'
-import type { FullRequestLog } from '../../src/impact/status/requestLog.ts'
 import type { StatusHistory } from '../../src/impact/status/statusHistory.ts'
 import { isServing } from '../../src/pattern-api/status.ts'
 import { startTime } from '../../src/sim/intervention.ts'
@@ -39,7 +38,7 @@ const COUNTS_HARM = /\blast [^.]* (failed|incomplete)\.| overdue\.| (take about|
 
 /** Checks each level that comes from the marks against those marks, and that a status which counts harm has a level. */
 export function findMiscount({ changes, requests }: StatusHistory, { interventions }: Run): Finding | undefined {
-  const { sentAt, endedAt, marks, endOrder } = requests as FullRequestLog
+  const { sentAt, endedAt, marks, endOrder } = requests
   const isServed = (index: number) => marks[index] === 'succeeded' || marks[index] === 'partial'
   const firstFault = Math.min(...interventions.filter(isFault).map(startTime))
   for (const { t, level, says, countedFrom } of changes) {

@@ -1,5 +1,5 @@
 // Tells what happened to one request: its start, the call on which it failed or lost its time, and its end.
-import type { TraceEvent } from '../../sim/trace.ts'
+import { isSending, type TraceEvent } from '../../sim/trace.ts'
 import type { Account, AccountStep } from '../../sim/violation.ts'
 import type { Client, Design, SuccessTarget } from '../design.ts'
 import { findComponent } from '../document/wiring.ts'
@@ -75,7 +75,6 @@ function lookupBefore(design: Design, { parent, component, message }: Span): Spa
 }
 
 function sendingOf({ id }: Span, trace: TracedViolation['trace']): TraceEvent<DesignTrace> {
-  for (const event of trace)
-    if ((event.type === 'message.sent' || event.type === 'message.duplicated') && event.id === id) return event
+  for (const event of trace) if (isSending(event) && event.id === id) return event
   throw new Error('A span has no message.')
 }

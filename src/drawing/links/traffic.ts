@@ -7,7 +7,7 @@
 import { partitionPoint } from '../../sim/replay/partitionPoint.ts'
 import { type Flight, flightProgress } from '../../sim/replay/runSnapshot.ts'
 import { US_PER_S } from '../../sim/time.ts'
-import type { TransitEvent } from '../../sim/trace.ts'
+import { isSending, type TransitEvent } from '../../sim/trace.ts'
 import type { Moment } from '../moment.ts'
 import { isSampled, sampleTransits, strideFor } from './sampling.ts'
 
@@ -156,7 +156,7 @@ function findShortFlights(playback: Playback, first: number, stride: number): Ma
   for (const event of withOwnTransits(playback, first, stride).reverse()) {
     if (event.type === 'message.dropped') lossTimes.set(event.id, event.t)
     if (event.type === 'message.delayed') delayed.add(event.id)
-    if (event.type !== 'message.sent' && event.type !== 'message.duplicated') continue
+    if (!isSending(event)) continue
     const { id, from, to, message, t: sent, due } = event
     if (delayed.has(id) || pace.seconds(sent, due) >= FOLLOWABLE_S) continue
     const flight = { id, from, to, message, sent, due }

@@ -20,7 +20,7 @@ import { followFaults } from './faultsInForce.ts'
 import { createJudge, type Folded, type Judged } from './judge.ts'
 import type { FirstFault } from './levelOfMarks.ts'
 import { type Baseline, measureBaseline, NO_BASELINE } from './recentRequests.ts'
-import { createRequestLog, type RequestLog } from './requestLog.ts'
+import { createRequestLog, type FullRequestLog } from './requestLog.ts'
 
 export interface StatusChange extends Judged {
   readonly t: number
@@ -29,7 +29,7 @@ export interface StatusChange extends Judged {
 export interface StatusHistory {
   /** Oldest first. Their texts still mention nodes by id, so pass one through `resolve` to show it. */
   readonly changes: readonly StatusChange[]
-  readonly requests: RequestLog
+  readonly requests: FullRequestLog
   /** The last instant that it covers, or -1. */
   readonly knownUntil: number
   /** Grows with each edit that changes what was known, so that a reader can tell when to drop what it has cached. */

@@ -1,5 +1,6 @@
 // What a remedy gains and costs, and why there may be none. Components are mentioned as `@id`.
 import { formatMs } from '../../designer/objectives/wording.ts'
+import { quote } from '../../runs/why/texts.ts'
 import { formatDuration } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { joinPhrases } from '../../text/sentences.ts'
@@ -71,12 +72,9 @@ export function degrades(count: number, total: number): LocalizedText {
   return { en: `${count} of ${total} responses are degraded.`, fr: `${count} réponses sur ${total} sont dégradées.` }
 }
 
-const quoteAll = (titles: readonly LocalizedText[]): LocalizedText =>
-  joinPhrases(titles.map(({ en, fr }) => ({ en: `“${en}”`, fr: `« ${fr} »` })))
-
 /** Says what a remedy that is not offered gains under the fault, and what it costs. `cost` is a clause. */
 export function refusal(name: LocalizedText, fixed: readonly LocalizedText[], cost: LocalizedText): LocalizedText {
-  const { en, fr } = quoteAll(fixed)
+  const { en, fr } = joinPhrases(fixed.map(quote))
   const gain =
     fixed.length > 0
       ? { en: `this run meets ${en}`, fr: `cette exécution atteint ${fr}` }
@@ -88,12 +86,12 @@ export function refusal(name: LocalizedText, fixed: readonly LocalizedText[], co
 }
 
 export function breaks(titles: readonly LocalizedText[]): LocalizedText {
-  const { en, fr } = quoteAll(titles)
+  const { en, fr } = joinPhrases(titles.map(quote))
   return { en: `it does not pass ${en}`, fr: `elle ne valide pas ${fr}` }
 }
 
 export function breaksWithoutFault(titles: readonly LocalizedText[]): LocalizedText {
-  const { en, fr } = quoteAll(titles)
+  const { en, fr } = joinPhrases(titles.map(quote))
   return { en: `the run without faults does not pass ${en}`, fr: `l’exécution sans panne ne valide pas ${fr}` }
 }
 
@@ -200,7 +198,7 @@ export function longerFault(endUs: number): LocalizedText {
 }
 
 export function bothMiss(titles: readonly LocalizedText[]): LocalizedText {
-  const { en, fr } = quoteAll(titles)
+  const { en, fr } = joinPhrases(titles.map(quote))
   return { en: `Under it, both also miss ${en}.`, fr: `Toutes deux manquent alors aussi ${fr}.` }
 }
 

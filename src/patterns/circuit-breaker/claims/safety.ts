@@ -3,14 +3,14 @@
 import { exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
+import { isSending, type TraceEvent, type TraceTypes } from '../../../sim/trace.ts'
 import type { BreakerSettings } from '../parameters.ts'
 import type { BreakerTrace } from '../protocol/trace.ts'
 import { breakerState } from './history.ts'
 
 /** The id of a call that is sent to the service, or duplicated on its way there; null for other events. */
 function callSent(event: TraceEvent<BreakerTrace>): number | null {
-  if (event.type !== 'message.sent' && event.type !== 'message.duplicated') return null
+  if (!isSending(event)) return null
   return event.to === 'service' ? event.message.call : null
 }
 

@@ -187,27 +187,32 @@ function findReconnection(now: Now): Ruling | undefined {
   )
 }
 
-/** A subscriber that still trusts its connection does not subscribe again. */
+/** The ruling if the broker has lost subscriptions. A subscriber that still trusts its connection does not subscribe again. */
 function findForgotten(now: Now): Ruling | undefined {
   const { settings, broker, subscribers } = now
   const [first, ...others] = subscribers.filter((id) => isForgotten(now, id))
   if (!first) return undefined
-  const count = others.length + 1
-  const [en, fr] =
-    count === 1
-      ? [`the subscription of @${first}, which gets nothing`, `l’abonnement de @${first}, qui ne reçoit rien`]
-      : count === subscribers.length
-        ? [
-            `${count === 2 ? 'both' : `all ${count}`} subscriptions, so no subscriber gets anything`,
-            `les ${count} abonnements, donc aucun abonné ne reçoit rien`,
-          ]
-        : [
-            `${count} subscriptions, so those subscribers get nothing`,
-            `${count} abonnements, donc ces abonnés ne reçoivent rien`,
-          ]
+  const { en, fr } = describeForgotten(first, others.length + 1, subscribers.length)
   const status = say('partly-down', `@${broker} has forgotten ${en}.`, `@${broker} a oublié ${fr}.`)
   if (isClean(first, settings)) return { ...status, mechanism: CLEAN_SESSION }
   return settings.persistence ? status : { ...status, mechanism: NO_PERSISTENCE }
+}
+
+function describeForgotten(first: string, count: number, total: number): LocalizedText {
+  if (count === 1)
+    return {
+      en: `the subscription of @${first}, which gets nothing`,
+      fr: `l’abonnement de @${first}, qui ne reçoit rien`,
+    }
+  if (count < total)
+    return {
+      en: `${count} subscriptions, so those subscribers get nothing`,
+      fr: `${count} abonnements, donc ces abonnés ne reçoivent rien`,
+    }
+  return {
+    en: `${count === 2 ? 'both' : `all ${count}`} subscriptions, so no subscriber gets anything`,
+    fr: `les ${count} abonnements, donc aucun abonné ne reçoit rien`,
+  }
 }
 
 const CLEAN_SESSION = { en: 'A clean session is not kept.', fr: 'Une session temporaire n’est pas conservée.' }

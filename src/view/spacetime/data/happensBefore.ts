@@ -1,5 +1,7 @@
 // Lamport's happens-before relation (1978) on the trace: each node's events in their own order, and each send before
 // its delivery.
+
+import { isSending } from '../../../sim/trace.ts'
 import { firstAbove } from './columns.ts'
 import { nodeOf, rowOf, type TraceIndex } from './traceIndex.ts'
 
@@ -56,7 +58,7 @@ export function futureOf(index: TraceIndex, startId: number, toUs: number): Cone
       const laterId = laneEvents.eventIds[i] as number
       const event = events.at(laterId)
       if (!event || laterId >= previousBoundary || event.t > toUs) break
-      const isSent = event.type === 'message.sent' || event.type === 'message.duplicated'
+      const isSent = isSending(event)
       const row = isSent ? rowOf(index, event.id) : -1
       // A message still in flight pushes -1, which has no lane and is skipped.
       if (isSent && messages.lost[row] === 0) stack.push(messages.endedBy[row] ?? -1)
@@ -108,7 +110,7 @@ export function causeOf(index: TraceIndex, eventId: number): number | null {
 export function effectsOf(index: TraceIndex, eventId: number, toUs: number): readonly number[] {
   const { events, messages } = index
   const event = events.at(eventId)
-  if (event?.type === 'message.sent' || event?.type === 'message.duplicated') {
+  if (event && isSending(event)) {
     const endId = messages.endedBy[rowOf(index, event.id)] ?? -1
     return endId < 0 ? [] : [endId]
   }

@@ -3,6 +3,7 @@
 // election stays visible in a long run.
 import type { StateStyle, Tone } from '../../../pattern-api/role.ts'
 import type { Recording } from '../../../sim/replay/recording.ts'
+import { isSending } from '../../../sim/trace.ts'
 import { textWidth } from '../../statechart/measureText.ts'
 import { type TimeScale, xOf } from '../timeScale.ts'
 import type { Band, Lanes, OperationBar } from './lanes.ts'
@@ -226,7 +227,7 @@ export function messagePathsOf(recording: Recording, { rows, laneHeight }: LaneL
   const messages = [...recording.snapshotAt(scale.from).flights.values()]
   for (let index = first; index < last; index++) {
     const event = recording.events.at(index)
-    if (event?.type !== 'message.sent' && event?.type !== 'message.duplicated') continue
+    if (!event || !isSending(event)) continue
     const { id, from, to, message, t: sent, due } = event
     messages.push({ id, from, to, message, sent, due })
   }
