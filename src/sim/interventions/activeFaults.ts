@@ -130,7 +130,10 @@ export function endTime(fault: Intervention, script: readonly Intervention[]): n
   const [start, place] = [startTime(fault), script.indexOf(fault)]
   const isLater = (line: Intervention, index: number) =>
     startTime(line) > start || (startTime(line) === start && index > place)
-  return Math.min(...script.filter((line, index) => ends(line, fault) && isLater(line, index)).map(startTime))
+  return script.reduce(
+    (end, line, index) => (isLater(line, index) && ends(line, fault) ? Math.min(end, startTime(line)) : end),
+    Number.POSITIVE_INFINITY,
+  )
 }
 
 /** Returns the kind of fault that blocks messages from `from` to `to`, or null if there is none. */
