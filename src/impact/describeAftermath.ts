@@ -7,7 +7,7 @@ import { partitionPoint } from '../sim/replay/partitionPoint.ts'
 import type { Run } from '../sim/run.ts'
 import { formatDuration } from '../text/durations.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
-import { counted, inBoth, joinPhrases, toSentence } from '../text/sentences.ts'
+import { counted, inBoth, joinPhrases, joinSentences, toSentence } from '../text/sentences.ts'
 import { faultsUntil } from './faults.ts'
 import { slowAfter } from './kind.ts'
 import { countFailures, type RequestSummary, summarizeRequests } from './requestSummary.ts'
@@ -28,15 +28,26 @@ export function describeAftermath(
   // If requests also fail without a fault, as a rate limiter's do, their count does not tell what the faults did.
   const failsAnyway = countFailures(summarizeRequests(history.requests, 0, Math.min(...faultTimes) - 1).counts) > 0
   const recoveryUs = findRecovery(history, { fromUs: sinceUs, toUs })
+  const requests = summarizeRequests(history.requests, fromUs, toUs)
+  // Some requests are always on their way, but one that is overdue may never get a response.
+  const hasOverdue = requests.longestWait > slowAfter(requests.slowest)
   const clauses = [
-    failsAnyway ? undefined : describeRequests(summarizeRequests(history.requests, fromUs, toUs)),
+    failsAnyway ? undefined : describeRequests(requests, hasOverdue),
     recoveryUs === undefined ? undefined : describeRecovery(recoveryUs - sinceUs, laterTimes.length > 0),
   ].filter((clause) => clause !== undefined)
   if (clauses.length === 0) return undefined
-  return toSentence(inBoth((lang) => clauses.map((clause) => clause[lang]).join(AND[lang])))
+  const past = toSentence(inBoth((lang) => clauses.map((clause) => clause[lang]).join(AND[lang])))
+  return joinSentences([past, hasOverdue && describeWaiting(requests.counts.waiting)])
 }
 
-function describeRequests({ counts, longestWait, slowest }: RequestSummary): LocalizedText | undefined {
+const describeWaiting = (count: number) =>
+  counted(
+    count,
+    ['# request is still waiting.', '# requests are still waiting.'],
+    ['# requête est encore en attente.', '# requêtes sont encore en attente.'],
+  )
+
+function describeRequests({ counts }: RequestSummary, hasOverdue: boolean): LocalizedText | undefined {
   const [failed, partial] = [counts.failed + counts.unknown, counts.partial]
   if (failed + partial > 0)
     return joinPhrases([
@@ -49,8 +60,7 @@ function describeRequests({ counts, longestWait, slowest }: RequestSummary): Loc
           ['# réponse était incomplète', '# réponses étaient incomplètes'],
         ),
     ])
-  // An overdue request may never get a response.
-  if (counts.succeeded === 0 || longestWait > slowAfter(slowest)) return undefined
+  if (counts.succeeded === 0 || hasOverdue) return undefined
   return { en: 'no request failed', fr: 'aucune requête n’a échoué' }
 }
 

@@ -1,5 +1,6 @@
 // The part of a run that shows its faults and their outcome. Times are in µs.
-import type { StatusHistory } from '../../../../impact/status/statusHistory.ts'
+import type { RequestLog } from '../../../../impact/status/requestLog.ts'
+import type { StatusChange } from '../../../../impact/status/statusHistory.ts'
 import type { Pattern } from '../../../../pattern-api/definePattern.ts'
 import { isFaultIn } from '../../../../pattern-api/faultActions.ts'
 import type { Stretch } from '../../../../runs/links/excerpt.ts'
@@ -18,7 +19,7 @@ interface Outcome {
   readonly endUs: number
   /** When claims are violated. */
   readonly violationsUs: readonly number[]
-  readonly history: Pick<StatusHistory, 'changes' | 'requests'> | null
+  readonly history: { readonly changes: readonly StatusChange[]; readonly requests: RequestLog } | null
 }
 
 export function faultsAndRepairsOf({ interventions }: Run, pattern: Pattern): Intervention[] {

@@ -81,11 +81,16 @@ test.each<[link: string, en: string, fr: string]>([
     'Le service est revenu à la normale 7,7 s après la première panne.',
   ],
   [yourTurn('saga', 'crash reader at 6s'), 'No request failed.', 'Aucune requête n’a échoué.'],
-  // Its lost requests are still waiting for their timeout.
+  // Their lost requests are still waiting for their timeout.
+  [
+    '#/two-phase-commit?variant=presumed-nothing&do=crash coordinator at 2s&do=restart coordinator at 4s',
+    'Service was back to normal after 2 s. 8 requests are still waiting.',
+    'Le service est revenu à la normale au bout de 2 s. 8 requêtes sont encore en attente.',
+  ],
   [
     yourTurn('bulkhead', 'crash app at 3s', 'restart app at 4.8s'),
-    'Service was back to normal after 1.8 s.',
-    'Le service est revenu à la normale au bout de 1,8 s.',
+    'Service was back to normal after 1.8 s. 14 requests are still waiting.',
+    'Le service est revenu à la normale au bout de 1,8 s. 14 requêtes sont encore en attente.',
   ],
 ])('a clip that ends working closes on what its faults did: %s', async (link, en, fr) => {
   for (const [language, sentence] of [
