@@ -53,3 +53,13 @@ test('a request is followed until its response arrives', () => {
       .followed
   expect([100, 300, 350].map(followedAt)).toEqual([1, 1, null])
 })
+
+// By 8 s, Server 3 is out of rotation, and 4 health checks wait with its last 6 requests.
+test.each([
+  [300, 0],
+  [1500, 8],
+  [8000, 10],
+])('at %i ms, the figure counts the %i tokens in the queues', (untilMs, count) => {
+  const { trace } = simulateSpec(pattern, { ...(pattern.situations[0] as Situation), untilMs })
+  expect(countWaiting(foldTrace(loadFold(SERVERS), trace))).toBe(count)
+})

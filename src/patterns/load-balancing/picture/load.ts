@@ -66,10 +66,9 @@ export function loadFold(serverIds: readonly string[]): TraceFold<Load, LoadBala
   }
 }
 
-/** Counts the requests that have reached a server, but have no worker yet. */
+/** Counts all that the servers' queues show, including the health checks that wait there. */
 export function countWaiting({ servers }: Load): number {
-  return Object.values(servers).flatMap(({ jobs }) => jobs.filter(({ worker, isCheck }) => worker === null && !isCheck))
-    .length
+  return Object.values(servers).flatMap(({ jobs }) => jobs.filter(({ worker }) => worker === null)).length
 }
 
 function nextFollowed(followed: number | null, event: TraceEvent<LoadBalancingTrace>): number | null {
