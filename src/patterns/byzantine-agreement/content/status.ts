@@ -145,6 +145,8 @@ function statusOf(army: Army, variant: string): Ruling {
   }
   if (countFollowers(army.folded, loyal).filter((count) => count < loyal.length).length > 1)
     return countFailedOrders(army, loyal, isPbft, { en: 'votes arrive too late', fr: 'les votes arrivent trop tard' })
+  if (generals.filter((id) => isRunning(id) && !treasonOf(id)).length === 1)
+    return saying('working', ', so only one loyal general is running.', '\u00a0: il ne reste qu’un général loyal.')
   if (strain)
     return saying(
       'working',

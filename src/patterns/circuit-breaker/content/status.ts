@@ -5,6 +5,7 @@ import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.t
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findBrokenPath, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { sinceLatestAction } from '../../../pattern-parts/status/statusFolds.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import { describeCapacity, diagnoseRoute, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
@@ -17,7 +18,14 @@ import { DEADLINE_MARGIN_MS } from '../protocol/client.ts'
 import { serviceFields } from '../protocol/service.ts'
 import type { BreakerTrace } from '../protocol/trace.ts'
 
-type Now = Present<unknown, BreakerTrace>
+type Now = Present<boolean, BreakerTrace>
+
+/** True if the breaker has closed again since the latest fault, repair or operator's action. */
+const reclosedFold = sinceLatestAction<boolean, BreakerTrace>({
+  start: false,
+  next: (before, event) =>
+    event.type === 'node.state' && event.node === 'breaker' ? event.state === 'closed' : before,
+})
 
 /** These leave room for the count of the requests. */
 const STATES: Readonly<Record<string, LocalizedText>> = {
@@ -33,8 +41,9 @@ const STATES: Readonly<Record<string, LocalizedText>> = {
   forcedClosed: { en: '@breaker is off.', fr: '@breaker est désactivé.' },
 }
 
-export function statusRules(settings: BreakerSettings, variant: string): StatusRules<unknown, BreakerTrace> {
+export function statusRules(settings: BreakerSettings, variant: string): StatusRules<boolean, BreakerTrace> {
   return {
+    fold: reclosedFold,
     examines: ROUTE_FAULTS,
     absorbs: absorbedByCalls(['client', 'breaker']),
     status: (present) => statusOf(present, settings, variant),
@@ -86,7 +95,7 @@ function statusOf(present: Now, settings: BreakerSettings, variant: string): Rul
   return withHealthyService(present, settings)
 }
 
-function describeBreaker({ nodes }: Now, settings: BreakerSettings, variant: string): LocalizedText {
+function describeBreaker({ nodes, folded }: Now, settings: BreakerSettings, variant: string): LocalizedText {
   const state = nodes.breaker?.state
   if (state === 'open')
     return {
@@ -108,14 +117,15 @@ function describeBreaker({ nodes }: Now, settings: BreakerSettings, variant: str
       en: '@breaker stays closed unless an operator opens it.',
       fr: '@breaker reste fermé tant qu’un opérateur ne l’ouvre pas.',
     }
-  const hasOpened = (breakerFields.of(nodes.breaker).rejected ?? 0) > 0
-  if (hasOpened && variant === 'timed')
+  // A restart closes it too, but clears its count of rejections.
+  const hasReclosed = folded && (breakerFields.of(nodes.breaker).rejected ?? 0) > 0
+  if (hasReclosed && variant === 'timed')
     return {
       en: '@breaker opened, but is closed again, since its timer closes it without a probe.',
       fr: '@breaker s’est ouvert, puis refermé, car son temporisateur le referme sans appel de test.',
     }
   const { en, fr } = describeCount(nodes.breaker, settings)
-  return hasOpened
+  return hasReclosed
     ? { en: `@breaker is closed again: ${en}.`, fr: `@breaker s’est refermé\u00a0: ${fr}.` }
     : { en: `@breaker is still closed: ${en}.`, fr: `@breaker est encore fermé\u00a0: ${fr}.` }
 }

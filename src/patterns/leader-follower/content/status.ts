@@ -19,6 +19,7 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
 import { logLength, logOf } from '../claims/disks.ts'
 import type { ReplicationSettings } from '../parameters.ts'
+import { countWrites } from '../picture/history.ts'
 import { serverFields } from '../protocol/context.ts'
 import { monitorFields } from '../protocol/monitor.ts'
 import { commonPrefixLength } from '../protocol/positions.ts'
@@ -297,7 +298,7 @@ function findUnconfirmed(cluster: Cluster): Status | undefined {
 }
 
 const lagOf = ({ leader, folded: { history } }: Cluster, follower: string) =>
-  logLength(history.disks, leader) - logLength(history.disks, follower)
+  countWrites(history, leader) - countWrites(history, follower)
 
 function describeLag(cluster: Cluster, follower: string): LocalizedText | undefined {
   const lag = lagOf(cluster, follower)

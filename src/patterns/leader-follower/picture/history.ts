@@ -1,5 +1,6 @@
 // A fold over the trace that follows each server's log, and the writes that were acknowledged or lost. The captions, the
 // metrics and the picture all use it.
+import type { Log } from '../../../pattern-parts/raft/log.ts'
 import { EMPTY, entriesIn, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
@@ -128,4 +129,14 @@ function recordProgress(history: History, event: NodeContext): History {
   const hasAdvanced = node !== history.leader && maxApplied > before.maxApplied
   const lagUs = hasAdvanced ? t - (history.appendedAt.get(before.maxApplied + 1) ?? t) : 0
   return { ...history, servers: { ...history.servers, [node]: replica }, maxLagUs: Math.max(history.maxLagUs, lagUs) }
+}
+
+/** The indexes of the empty entries that start the epochs. The first epoch has none. */
+export function epochStartsOf(terms: Log): number[] {
+  return terms.flatMap(({ term }, position) => (term > 1 ? (terms[position - 1]?.lastIndex ?? 0) + 1 : []))
+}
+
+/** The length of a server's log as the picture shows it, without its empty entries. */
+export function countWrites({ disks }: History, server: string): number {
+  return logLength(disks, server) - epochStartsOf(logOf(disks, server)).length
 }

@@ -2,24 +2,22 @@
 // write waits to be applied. The empty entry that starts an epoch is left out, so a column is a write's rank in its log,
 // from 1, rather than its index. An acknowledged write that was lost leaves a hole at the end of its epoch.
 import { type LogCell, log, type Part } from '../../../drawing/kit.ts'
-import type { Log } from '../../../pattern-parts/raft/log.ts'
-import { entryAt, logLength, logOf } from '../claims/disks.ts'
-import { type AcknowledgedWrite, type History, hasWrite, replicaOf, writeIn } from './history.ts'
+import { entryAt, logOf } from '../claims/disks.ts'
+import {
+  type AcknowledgedWrite,
+  countWrites,
+  epochStartsOf,
+  type History,
+  hasWrite,
+  replicaOf,
+  writeIn,
+} from './history.ts'
 import { type Props, writeToken } from './writes.ts'
 
 const TEXTS = {
   unreadable: { en: 'not yet visible to reads', fr: 'pas encore visible en lecture' },
   lost: { en: 'acknowledged, then lost', fr: 'acquittée, puis perdue' },
   damaged: { en: 'Damaged entry', fr: 'Entrée endommagée' },
-}
-
-/** The indexes of the empty entries. The first epoch has none. */
-function epochStartsOf(terms: Log): number[] {
-  return terms.flatMap(({ term }, position) => (term > 1 ? (terms[position - 1]?.lastIndex ?? 0) + 1 : []))
-}
-
-export function countWrites({ disks }: History, server: string): number {
-  return logLength(disks, server) - epochStartsOf(logOf(disks, server)).length
 }
 
 export function cellAt(props: Props, server: string, column: number): LogCell | undefined {

@@ -27,8 +27,8 @@ import { roles } from '../content/roles.ts'
 import type { ReplicationSettings } from '../parameters.ts'
 import type { ReplicationTrace } from '../protocol/trace.ts'
 import { client, describeClient } from './client.ts'
-import { replicaOf } from './history.ts'
-import { alignedLogs, cellAt, countWrites } from './logs.ts'
+import { countWrites, replicaOf } from './history.ts'
+import { alignedLogs, cellAt } from './logs.ts'
 import { type Folded, type Props, pictureFold, writeToken } from './writes.ts'
 
 const TEXTS = {

@@ -29,6 +29,10 @@ import type { LoadBalancingTrace } from '../protocol/trace.ts'
 type Now = Present<string, LoadBalancingTrace>
 
 const SERVERS = { en: 'servers', fr: 'serveurs' }
+const OVERLOADED = {
+  en: 'the servers get more requests than they can handle',
+  fr: 'les serveurs reçoivent plus de requêtes qu’ils ne peuvent en traiter',
+}
 const ALL_REMOVED = {
   en: 'Every server has failed its health checks.',
   fr: 'Tous les serveurs ont échoué aux health checks.',
@@ -149,7 +153,13 @@ function statusOf(present: Now, settings: LoadBalancingSettings, variant: string
     )
   }
   const alive = able.filter((server) => used.includes(server))
-  const troubles = alive.map((server) => troubleOf(server, 1 / used.length))
+  const isShareEven = variant === 'roundRobin' || used.length === 1
+  const troubles = alive.map((server) => {
+    const trouble = troubleOf(server, 1 / used.length)
+    // The words for an overload quote the server's share.
+    if (isShareEven || trouble?.symptom !== 'overload') return trouble
+    return { ...trouble, cause: troubleOf(server)?.cause ?? OVERLOADED }
+  })
   const level = !front && !database && troubles.includes(undefined) ? 'degraded' : null
   const trouble = worstOf([front, ...troubles, database])
   if (trouble && out) {

@@ -109,22 +109,20 @@ function findMissingService(present: Now, setup: Setup): Ruling | undefined {
   const missing = services.filter((id) => !(present.isRunning(hub) ? present.canTalk(hub, id) : present.isRunning(id)))
   const out =
     missing.length > 0 && describeMissing(present, missing, services.length, { en: 'services', fr: 'services' })
-  const none = { en: 'no saga can complete', fr: 'aucune saga ne peut aboutir' }
+  const none = { en: 'no new saga can complete', fr: 'aucune nouvelle saga ne peut aboutir' }
   if (!present.isRunning(hub)) {
     const both = out ? undefined : findOutAndCut(present, hub, services)
-    return explain({ level, cause: both ?? joinClauses([describeOut(present, hub), out]), effect: none }, unfinished)
+    const effect = { en: 'no saga can complete', fr: 'aucune saga ne peut aboutir' }
+    return explain({ level, cause: both ?? joinClauses([describeOut(present, hub), out]), effect }, unfinished)
   }
   const obstacle = missing.includes(entry) ? undefined : findNoReply(present, 'client', entry)
   if (out && obstacle) return explain({ level, cause: joinClauses([obstacle, out]), effect: none })
   if (out) {
-    const effect =
-      hub === 'bus'
-        ? none
-        : {
-            en: 'sagas can neither complete nor finish compensating',
-            fr: 'les sagas ne peuvent ni aboutir ni achever leur compensation',
-          }
-    return explain({ level, cause: out, effect }, unfinished)
+    const heldUp = {
+      en: `sagas that need ${missing.length > 1 ? 'them' : 'it'} are held up`,
+      fr: 'les sagas qui en ont besoin sont bloquées',
+    }
+    return explain({ level, cause: out, effect: hub === 'bus' ? none : heldUp }, unfinished)
   }
   if (obstacle) {
     const effect = present.canSend('client', entry)

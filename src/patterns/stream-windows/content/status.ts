@@ -10,7 +10,7 @@ import { findStrain, type Hop, STRAINS } from '../../../pattern-parts/status/str
 import { findBarrier } from '../../../sim/interventions/activeFaults.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { counted, joinPhrases } from '../../../text/sentences.ts'
+import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'
 import { formatTime } from '../claims/wording.ts'
 import { EVENT_TIME, type WindowSettings } from '../parameters.ts'
 import { type Losses, lossesFold } from '../picture/losses.ts'
@@ -25,6 +25,10 @@ const MARGIN_MS = 500
 
 const INPUTS = SOURCES.map((id): Hop => [id, OPERATOR])
 const UNHINDERED = { en: 'no event or result is held up', fr: 'cela ne retient aucun événement ni aucun résultat' }
+const FAR_AHEAD = {
+  en: 'The watermark is far ahead of new events, so no new window fires.',
+  fr: 'Le watermark est très en avance sur les événements, donc aucune nouvelle fenêtre ne se déclenche.',
+}
 const CLOCK_UNUSED = {
   eventTime: {
     en: 'windows depend only on the sources’ timestamps',
@@ -127,6 +131,8 @@ function findSilentSource(present: Now, settings: WindowSettings, isEventTime: b
       `${en}, so windows fire without its events.`,
       `${fr}, donc les fenêtres se déclenchent sans ses événements.`,
     )
+  if (settings.skipIdle && isWatermarkFarAhead(present, settings))
+    return { level: null, says: FAR_AHEAD, mechanism: toSentence({ en, fr }) }
   if (isIdle)
     return say(
       level,
@@ -145,6 +151,13 @@ function findSilentSource(present: Now, settings: WindowSettings, isEventTime: b
         `${en}, and idle sources are not skipped. The watermark cannot pass ${limit.en}, so no later window fires.`,
         `${fr}, et le watermark l’attend. Il ne peut pas dépasser ${limit.fr}, donc les fenêtres suivantes ne se déclenchent pas.`,
       )
+}
+
+/** True if the watermark is more than a window ahead of the clock of every source that can still send. */
+function isWatermarkFarAhead({ t, nodes, faults, canSend }: Now, { windowSize }: WindowSettings): boolean {
+  const { watermark = 0 } = operatorFields.of(nodes[OPERATOR])
+  const clocksUs = SOURCES.filter((id) => canSend(id, OPERATOR)).map((id) => t + (faults.skewUs[id] ?? 0))
+  return (watermark - windowSize) * US_PER_MS > Math.max(...clocksUs)
 }
 
 const findSkewed = ({ faults }: Now, nodes: readonly string[]) => nodes.find((id) => faults.skewUs[id])

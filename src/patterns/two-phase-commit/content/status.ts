@@ -116,6 +116,16 @@ function describeDoubt(present: Present, settings: TwoPhaseSettings): LocalizedT
   }
 }
 
+/** Names one of these banks whose yes vote is on its disk, where it outlasts a crash. */
+function describeBound({ folded: { disks } }: Now, banks: readonly string[]): LocalizedText | undefined {
+  const bank = banks.find((id) => disks.banks[id]?.durable.prepared.size)
+  if (!bank) return undefined
+  return {
+    en: `@${bank} voted yes, and is still bound by the decision.`,
+    fr: `@${bank} a voté oui et devra appliquer la décision.`,
+  }
+}
+
 /** While the coordinator is not running, only the banks that are not running either. */
 function findMissingBanks(present: Present): string[] {
   const isCoordinating = present.isRunning('coordinator')
@@ -124,7 +134,7 @@ function findMissingBanks(present: Present): string[] {
   )
 }
 
-function findBlockedCommit(present: Present, settings: TwoPhaseSettings): Ruling | undefined {
+function findBlockedCommit(present: Now, settings: TwoPhaseSettings): Ruling | undefined {
   const banks = banksOf(present)
   const doubt = () => describeDoubt(present, settings)
   const both = findOutAndCut(present, 'coordinator', ['client', ...banks])
@@ -133,7 +143,7 @@ function findBlockedCommit(present: Present, settings: TwoPhaseSettings): Ruling
   const out = missing.length > 0 ? describeMissing(present, missing, banks.length, BANKS) : undefined
   const areTooFew = banks.length - missing.length < 2
   if (obstacle && out && areTooFew) {
-    const effect = { en: 'no transfer commits', fr: 'aucun virement n’est validé' }
+    const effect = { en: 'no new transfer commits', fr: 'aucun nouveau virement n’est validé' }
     return explain({ level: 'stopped', cause: joinClauses([obstacle, out]), effect })
   }
   if (obstacle) {
@@ -143,12 +153,12 @@ function findBlockedCommit(present: Present, settings: TwoPhaseSettings): Ruling
     return explain({ level: 'stopped', cause: both ?? obstacle, effect }, both ? undefined : doubt())
   }
   if (!out || !areTooFew) return undefined
-  const effect = { en: 'transfers between banks abort', fr: 'les virements entre banques sont annulés' }
+  const effect = { en: 'new interbank transfers abort', fr: 'les nouveaux virements entre banques sont annulés' }
   const rule = {
     en: 'A commit needs the vote of every bank involved.',
     fr: 'Il faut le vote de chaque banque concernée.',
   }
-  return explain({ level: 'stopped', cause: out, effect }, doubt() ?? rule)
+  return explain({ level: 'stopped', cause: out, effect }, doubt() ?? describeBound(present, missing) ?? rule)
 }
 
 function withEnoughBanks(present: Now, settings: TwoPhaseSettings): Ruling {

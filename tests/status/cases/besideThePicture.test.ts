@@ -1,0 +1,98 @@
+// A status must agree with what the picture shows beside it. Each case is followed by ordinary ones that resemble it.
+// @module-tag long
+import { expect, test } from 'vitest'
+import { type RunDescription, readInput } from '../../../src/api/simulate.ts'
+import { createObserver } from '../../../src/impact/observer.ts'
+import { HEAVY_TRAFFIC } from '../../../src/patterns/load-balancing/content/walkthroughs/measurements.ts'
+
+/** Returns the status at the end of the run, with plain spaces. */
+async function endOf(description: RunDescription): Promise<string> {
+  const { run, pattern } = await readInput(description)
+  const status = createObserver(run, pattern)(run, run.until).history.statusAt(run.until)
+  return `${status?.level}: ${status?.says.en}`.replace(/\s/g, ' ')
+}
+
+const BY_HAND = { requestRate: 0, jitter: 0 }
+const TRAITOR = 'do g1 equivocate at 0s'
+
+test.each([
+  ['crash p1 at 167ms', 'Bank A voted yes, and is still bound by the decision.'],
+  ['partition p1 | client,coordinator,p2 at 175ms', 'Bank A voted yes, and stays locked until it learns the decision.'],
+  ['crash p1 at 110ms', 'A commit needs the vote of every bank involved.'],
+  ['crash p1 at 500ms', 'A commit needs the vote of every bank involved.'],
+])('after “%s”, only new transfers abort: %s', async (line, rule) => {
+  const interventions = ['ask client transfer from=a to=b amount=100 at 100ms', line]
+  const parameters = { ...BY_HAND, participants: 2 }
+  expect(
+    await endOf({ pattern: 'two-phase-commit', variant: 'presumed-nothing', parameters, interventions, until: '2s' }),
+  ).toContain(`so new interbank transfers abort. ${rule}`)
+})
+
+test.each([
+  [['delivery'], 'so sagas that need it are held up.'],
+  [['delivery', 'stock'], 'so sagas that need them are held up.'],
+  [['orchestrator'], 'so no saga can complete.'],
+])('a saga lacks %j, %s', async (nodes, effect) => {
+  const interventions = nodes.map((node) => `crash ${node} at 1s`)
+  expect(await endOf({ pattern: 'saga', variant: 'orchestration', interventions, until: '2s' })).toContain(effect)
+})
+
+test.each([
+  [3, [TRAITOR], 'so only one loyal general is running.'],
+  [4, [TRAITOR], 'but the loyal generals still agree'],
+  [4, [], 'but the loyal generals still agree'],
+])('one of %i generals crashes after %j, %s', async (generals, lines, effect) => {
+  const interventions = [...lines, 'crash g3 at 540ms']
+  expect(
+    await endOf({
+      pattern: 'byzantine-agreement',
+      variant: 'oral',
+      parameters: { generals },
+      interventions,
+      until: '1s',
+    }),
+  ).toContain(effect)
+})
+
+test.each([
+  ['twoChoices', 4, 'slow s1 x4', /^degraded: Server 1 is 4 times slower\./],
+  ['weightedRoundRobin', 4, 'slow s4 x4', /^degraded: Server 4 is 4 times slower\./],
+  ['leastConnections', 4, 'traffic x5', /^degraded: The servers get more requests than they can handle\./],
+  ['roundRobin', 4, 'slow s1 x4', /only 33 of 38 requests a second/],
+  ['twoChoices', 1, 'slow s1 x4', /only 33 of 150 requests a second/],
+])('%s over %i servers, under “%s”, quotes a share only if it is even', async (variant, servers, fault, status) => {
+  const parameters = { ...HEAVY_TRAFFIC, servers, healthChecks: false }
+  expect(
+    await endOf({ pattern: 'load-balancing', variant, parameters, interventions: [`${fault} from 1s`], until: '3s' }),
+  ).toMatch(status)
+})
+
+test.each([
+  [['crash leader at 1s'], /although Server A is down\.$/],
+  [['crash leader at 1s', 'ask client put x=8 at 6s'], /lacks 1 entry\.$/],
+  [['crash f1 at 1s', 'ask client put x=8 at 6s'], /lacks 1 entry\.$/],
+])('after %j, a lag leaves out the empty entry that starts an epoch', async (lines, status) => {
+  const interventions = ['ask client put x=7 at 400ms', ...lines]
+  expect(await endOf({ pattern: 'leader-follower', parameters: BY_HAND, interventions, until: '8s' })).toMatch(status)
+})
+
+test.each([
+  [['fail 100% at service from 1s to 3s', 'crash service at 11.9s'], 'is still closed'],
+  [['crash service at 11.9s'], 'is still closed'],
+  [['crash service at 1s', 'crash breaker at 11s', 'restart breaker at 11.9s'], 'is still closed'],
+  [['do breaker forceOpen at 1s', 'crash service at 2s', 'do breaker reset at 11.9s'], 'is closed again'],
+])('after %j, the breaker %s', async (interventions, state) => {
+  expect(await endOf({ pattern: 'circuit-breaker', variant: 'rate', interventions, until: '12s' })).toContain(state)
+})
+
+test.each([
+  [['skew s1 +60s at 4s', 'skew s1 -60s at 5.2s'], /^null: The watermark is far ahead .* no new window fires\./],
+  [['skew s1 -60s at 6s'], /^null: The watermark is far ahead/],
+  [['skew s1 +60s at 4s'], /windows fire without its events/],
+  [['skew s1 +1s at 4s', 'skew s1 -1s at 5.2s'], /windows fire without its events/],
+  [[], /windows fire without its events/],
+])('beside a dead source, windows fire after %j only if the watermark can advance', async (lines, status) => {
+  expect(await endOf({ pattern: 'stream-windows', interventions: ['crash s2 at 1s', ...lines], until: '12s' })).toMatch(
+    status,
+  )
+})
