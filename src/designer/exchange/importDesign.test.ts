@@ -368,3 +368,13 @@ describe('CDNs and third parties', () => {
     expect(notes).toContain('Bank → API: A third party makes no calls')
   })
 })
+
+test('a stage that publishes to the queue that feeds it gets advice that works', () => {
+  const notesOf = (arrows: string) => imported(`flowchart LR\nUser --> API --> Q[Queue] --> Cropper\n${arrows}`).notes
+  const notes = notesOf('Cropper --> Q --> Mailer')
+  expect(notes).toMatch(/^Cropper: .* Give each stage its own queue/m)
+  expect(notes).not.toContain('Connect it')
+  expect(notesOf('Cropper --> M[Mail queue] --> Mailer')).toBe('')
+  expect(notesOf('Q --> API')).not.toContain('each stage')
+  expect(notesOf('DB[(Archive)]')).not.toContain('each stage')
+})

@@ -89,6 +89,10 @@ export const proxyOnlyForwards: LocalizedText = {
   en: 'A proxy is assumed only to forward requests, and not to use the databases, caches or queues of the services behind it.',
   fr: 'Nous supposons qu’un proxy ne fait que transmettre les requêtes, sans utiliser les bases, les caches ni les files des services qu’il dessert.',
 }
+export const addressOfCaller: LocalizedText = {
+  en: 'This address was ignored, because the file suggests that calls go the other way.',
+  fr: 'Cette adresse est ignorée, car le fichier laisse penser que les appels vont dans l’autre sens.',
+}
 export const callToWorker: LocalizedText = {
   en: 'A worker is assumed to get all its work from its queue. If it mainly serves these calls, change its kind to service.',
   fr: 'Un worker est supposé recevoir tout son travail de sa file. S’il sert surtout ces appels, choisissez le type « service ».',
@@ -283,6 +287,10 @@ export const nextServer: LocalizedText = {
   fr: 'Un appel en échec est retenté sur le serveur suivant, comme le fait nginx par défaut. Contrairement à nginx, le modèle retente aussi après une réponse d’erreur ou une écriture déjà envoyée, ce qui peut la dupliquer. Le timeout est supposé : par défaut, nginx attend 60 s un serveur qui ne répond plus.',
 }
 
+export const unreachedStage: LocalizedText = {
+  en: 'It would get its own messages back, since a queue has no topics. Give each stage its own queue, and import the file again.',
+  fr: 'Ce composant recevrait ses propres messages, car une file n’a pas de topics. Donnez une file à chaque étape, puis importez de nouveau le fichier.',
+}
 export const unreached: LocalizedText = {
   en: 'No path leads here from a client, so a fault here tests nothing. Connect it if it serves requests, or else remove it.',
   fr: 'Aucun client n’atteint ce composant : une panne n’y teste donc rien. Connectez-le s’il sert des requêtes, et supprimez-le sinon.',

@@ -84,7 +84,8 @@ export const settleWorker: Rule = (box, sketch) => {
   const isConsumer = sources.length === 1 && sources.every(is('queue'))
   const isProducer = targetsOf(sketch, box).some((target) => sources.includes(target))
   const isOwn = !box.isOutside && !namesThirdParty(box.name)
-  if (box.kind === 'service' && isConsumer && !isProducer && isOwn) return { boxes: [{ ...box, kind: 'worker' }] }
+  if (box.kind === 'service' && isConsumer && isProducer) return { boxes: [{ ...box, isStage: true }] }
+  if (box.kind === 'service' && isConsumer && isOwn) return { boxes: [{ ...box, kind: 'worker' }] }
   if (box.kind !== 'worker' || isConsumer) return null
   return convert({ ...box, isBackground: sources.length === 0 && !box.isPublic }, 'service', texts.workerAsService)
 }

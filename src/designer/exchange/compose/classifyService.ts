@@ -1,7 +1,7 @@
 // Decides what a Compose service is: a kind of component, or something that serves no user's request.
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import * as texts from '../importTexts.ts'
-import { kindOfName, kindOfProduct } from '../sketch/guessKind.ts'
+import { kindOfName, kindOfProduct, namesPooler } from '../sketch/guessKind.ts'
 import { isJob, isTool, namesScheduler } from '../sketch/guessTool.ts'
 import type { Kind } from '../sketch/sketch.ts'
 import { addressedBy } from './addresses.ts'
@@ -49,6 +49,9 @@ const STORES: readonly (Kind | undefined)[] = ['cache', 'database', 'queue']
 
 export const isProxy = (service: ComposeService): boolean => PROXIES.includes(kindOfService(service))
 export const isStore = (service: ComposeService): boolean => STORES.includes(kindOfService(service))
+/** True for a database, or for the pooler in front of one. */
+export const isDatabase = (service: ComposeService): boolean =>
+  kindOfService(service) === 'database' || namesPooler(`${service.name} ${service.image}`)
 
 /** The kind of the product that a service runs. An image such as `kafka-consumer` or `postgres-api` only uses one. */
 export function productOf({ image }: ComposeService): Kind | undefined {

@@ -379,6 +379,11 @@ describe('a worker', () => {
     ['build: ./shop/', 'build: shop', true],
     ['build: .', 'build: { context: ., dockerfile: Dockerfile.jobs }', false],
     ['build: ./shop', 'image: shop', false],
+    ['build: ./web, image: acme/shop:web', 'build: ./mail, image: acme/shop:mail', false],
+    ['build: ./web, image: shop', 'build: ./mail, image: shop', false],
+    ['image: acme/shop:web', 'image: acme/shop:mail', false],
+    ['build: ., image: shop:web', 'build: ., image: shop:jobs', true],
+    ['build: ., image: shop:latest', 'image: shop', true],
   ])('uses the database of an application with {%s}, if it has {%s}: %s', (web, jobs, isShared) => {
     const { wiring } = withQueue(
       `admin: { ${web} }`,
@@ -544,6 +549,26 @@ describe('settings that services share', () => {
   ])('do not make the proxy %s with {%s} do more than forward', (name, fields) => {
     const wiring = wiringWith(`${name}: { ${SHARED}, ports: [80], ${fields} }`)
     expect(wiring).toEqual([`Users > ${name}`, 'app > db', 'app > kv', `${name} > app`])
+  })
+
+  test.each(['db', 'pgbouncer'])('lead a gateway to each service that it names, but not to %s', (store) => {
+    const shared = `STOCK_URL=http://stock, DB_HOST=${store}`
+    const { wiring, notes } = imported(
+      compose(
+        `edge: { image: nginx, ports: [80], environment: [CART_URL=http://cart, ${shared}] }`,
+        `cart: { environment: [${shared}] }`,
+        'stock:',
+        'pgbouncer: { links: [db] }',
+        'db:',
+      ),
+    )
+    expect(wiring.filter((line) => line.startsWith('edge'))).toEqual(['edge > cart', 'edge > stock'])
+    expect(notes).toContain(`edge → ${store}: A proxy is assumed only to forward`)
+  })
+
+  test('get a note where the address of a caller is ignored', () => {
+    const { notes } = imported(compose(`app: { ${SHARED} }`, `front: { ${SHARED}, command: nginx, links: [app] }`))
+    expect(notes).toContain('app → front: This address was ignored')
   })
 
   test('do not make a worker call its application', () => {

@@ -12,8 +12,8 @@ export interface ComposeService {
   readonly image: string
   /** The folder, the Dockerfile and the stage from which it is built. */
   readonly build: string
-  /** Its image's name and its normalised build. Two services that have one of them in common run the same code. */
-  readonly code: readonly string[]
+  /** What identifies its program: its image with the tag, and its normalised build. Either may be empty. */
+  readonly code: Readonly<Record<'image' | 'build', string>>
   readonly command: string
   readonly profiles: readonly string[]
   /** Such as `host`, `none` or `service:vpn`. If there is one, it replaces the networks. */
@@ -99,15 +99,17 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
   const labels = [...merged('labels'), ...entriesOf(deploy.get('labels'))]
   const networks = merged('networks').map(([network]) => network)
   const { context = fields.build, dockerfile, target } = fieldsOf(fields.build)
-  const imageName = textOf(fields.image).replace(/@.*|:[^/]*$/g, '')
-  const image = fields.build ? '' : imageName
+  const image = fields.build ? '' : textOf(fields.image).replace(/@.*|:[^/]*$/g, '')
   const build = listOf([context, dockerfile, target]).join(' ').trim()
   const links = merged('links').map(([link]) => link.toLowerCase().split(':'))
   return {
     name,
     image,
     build,
-    code: [imageName, fields.build ? `/${build.replace(DEFAULT_BUILD_PARTS, '').trim()}` : ''].filter(Boolean),
+    code: {
+      image: textOf(fields.image).replace(/(:latest)?(@.*)?$/, ''),
+      build: fields.build ? `/${build.replace(DEFAULT_BUILD_PARTS, '').trim()}` : '',
+    },
     profiles: listOf(fields.profiles),
     networkMode: textOf(fields.network_mode),
     networks: (networks.length > 0 ? networks : ['default']).map(

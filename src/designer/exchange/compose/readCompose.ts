@@ -4,7 +4,7 @@ import * as texts from '../importTexts.ts'
 import { mentionsNginx } from '../sketch/guessKind.ts'
 import { ARROWS_MAX, type Arrow, type Box, type ImportNote, type Kind, type Sketch, skipped } from '../sketch/sketch.ts'
 import { addressedBy, findOutsideSettings, hasUnsetAddress } from './addresses.ts'
-import { isProxy, isStore, kindOfService, productOf, reasonToSkip } from './classifyService.ts'
+import { isDatabase, isProxy, isStore, kindOfService, productOf, reasonToSkip } from './classifyService.ts'
 import { type ComposeService, readComposeFile } from './composeFile.ts'
 import { isLabelledFor, whyUnreachable } from './reachability.ts'
 import { borrowedBy } from './workerWiring.ts'
@@ -16,10 +16,10 @@ export function readCompose(text: string): Sketch | { readonly why: LocalizedTex
   const boxes: Box[] = []
   const arrows: Arrow[] = []
   const addressedByOwn = findOwnAddressees(services)
-  const used = new Map(services.map((from) => [from, findUsed(from, services, addressedByOwn.get(from) ?? [])]))
-  const usedBy = (service: ComposeService) => used.get(service) ?? []
+  const uses = new Map(services.map((from) => [from, findUses(from, services, addressedByOwn.get(from) ?? [])]))
+  const usedBy = (service: ComposeService) => uses.get(service)?.used ?? []
   for (const from of services) {
-    const ownNotes = unreadParts(from, services)
+    const ownNotes = [...unreadParts(from, services), ...(uses.get(from)?.notes ?? [])]
     const { applications, stores } = borrowedBy(from, services, usedBy)
     const behindProxy = isProxy(from)
       ? usedBy(from)
@@ -88,13 +88,26 @@ function findOwnAddressees(services: readonly ComposeService[]): Map<ComposeServ
   )
 }
 
-/** An address in a shared setting may be meant for another service, so it yields to other evidence. */
-function findUsed(from: ComposeService, all: readonly ComposeService[], own: readonly ComposeService[]) {
-  const others = all.filter((to) => to !== from && !isLabelledFor(to, from))
+/**
+ * Returns the services that `from` uses, and a note for each address that is ignored. One that is not its `own`, but in a
+ * shared setting, may be meant for another service.
+ */
+function findUses(from: ComposeService, all: readonly ComposeService[], own: readonly ComposeService[]) {
+  const others = all.filter((to) => to !== from)
   const stated = others.filter((to) => own.includes(to) || from.dependencies.includes(to.name))
-  if (isProxy(from) && !stated.every(isStore)) return stated
-  const shared = addressedBy(from, others).filter(({ dependencies }) => !dependencies.includes(from.name))
-  return others.filter((to) => stated.includes(to) || shared.includes(to))
+  const addressed = addressedBy(from, others)
+  const forwards = isProxy(from) && !stated.every(isStore)
+  function whyIgnored(to: ComposeService): LocalizedText | undefined {
+    if (isLabelledFor(to, from)) return texts.addressOfCaller
+    if (stated.includes(to)) return undefined
+    if (forwards && (isStore(to) || isDatabase(to))) return texts.proxyOnlyForwards
+    return to.dependencies.includes(from.name) ? texts.addressOfCaller : undefined
+  }
+  const notes = addressed.flatMap((to) => {
+    const why = whyIgnored(to)
+    return why ? skipped(`${from.name} → ${to.name}`, why) : []
+  })
+  return { used: others.filter((to) => (stated.includes(to) || addressed.includes(to)) && !whyIgnored(to)), notes }
 }
 
 /** Without a broker, a “worker” can only get its work from those that depend on it. */

@@ -1,7 +1,7 @@
 // A background worker often lists only its application as a dependency, or nothing, and reads the address of the broker
 // from settings that the two share. This finds what it uses all the same.
-import { mayHoldJobs, namesPooler } from '../sketch/guessKind.ts'
-import { kindOfService } from './classifyService.ts'
+import { mayHoldJobs } from '../sketch/guessKind.ts'
+import { isDatabase, kindOfService } from './classifyService.ts'
 import type { ComposeService } from './composeFile.ts'
 
 /** Returns the services that one depends on or has the address of. */
@@ -28,10 +28,9 @@ export function borrowedBy(worker: ComposeService, all: readonly ComposeService[
   return { applications, stores }
 }
 
-const isDatabase = (service: ComposeService) =>
-  kindOfService(service) === 'database' || namesPooler(`${service.name} ${service.image}`)
-
-const runSameCode = (a: ComposeService, b: ComposeService) => a.code.some((code) => b.code.includes(code))
+/** True for the same build, or for the same image unless both services build their own. */
+const runSameCode = ({ code: a }: ComposeService, { code: b }: ComposeService) =>
+  a.build && b.build ? a.build === b.build : a.image !== '' && a.image === b.image
 
 /** A queue comes first, and a Redis that is called a cache last. */
 function findBroker(services: readonly ComposeService[]): ComposeService | undefined {

@@ -61,7 +61,7 @@ export function buildDesign(sketch: Sketch): EditResult & { readonly notes: read
     design = applied ?? design
   }
   design = senders.map(idOf).reduce(callOnWritesOnly, design)
-  notes.push(...unreachedNotes(design))
+  notes.push(...unreachedNotes(design, sketch.boxes.filter(({ isStage }) => isStage).map(idOf)))
   const counted = sketch.boxes.filter(({ replicas }) => replicas).map((box) => componentPlace(idOf(box)))
   return { ...checkEdit(markGuesses(design, (place, field) => field === 'replicas' && counted.includes(place))), notes }
 }
@@ -92,11 +92,15 @@ function settingsOf(box: Box): Partial<Component> {
   return isForeignCdn(box) ? { replicas, ttlMs: 1, warm: false } : { replicas }
 }
 
-function unreachedNotes(design: Design): ImportNote[] {
+function unreachedNotes(design: Design, stages: readonly string[]): ImportNote[] {
   const clients = clientsOf(design)
   return design.components
     .filter(({ id }) => !clients.some((client) => reaches(design, client.id, id, 'calls-and-messages')))
-    .map(({ id, name = id }) => ({ kind: 'unreached', subject: name, why: texts.unreached }))
+    .map(({ id, name = id }) => ({
+      kind: 'unreached',
+      subject: name,
+      why: stages.includes(id) ? texts.unreachedStage : texts.unreached,
+    }))
 }
 
 function reasonToSkip(design: Design, { kind, isExact }: Box, from: string, to: string): LocalizedText | undefined {

@@ -32,6 +32,8 @@ export interface Box {
   readonly hasJobArrow?: boolean
   /** True for a worker that became a service although nothing calls it. Users do not call it either. */
   readonly isBackground?: boolean
+  /** True for a service whose only input is a queue to which it also publishes. */
+  readonly isStage?: boolean
   /** True if its subgraph or its class says that another company runs it. */
   readonly isOutside?: boolean
   /** What its requests do. Set only if every arrow to it names an HTTP method. */
