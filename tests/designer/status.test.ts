@@ -119,3 +119,32 @@ test.each([
   const { violations } = await why({ design, interventions, until: 25_000 })
   expect(violations[0]?.steps.at(-1)?.says.en).toContain(says)
 })
+
+const CUT = 'cut api--db from 5s to 7s'
+const STUCK = /^stopped: A breaker of api waits for a lost trial call that has no timeout\. The last 20 requests failed/
+
+test.each([
+  [{}, [CUT], STUCK],
+  [{}, ['cut db->api from 5s to 7s'], STUCK],
+  [{}, ['pause db from 5s to 7s', 'crash db at 6.9s', 'restart db at 7s'], STUCK],
+  [{ breaker: { openMs: 3000, perReplica: true } }, [CUT], STUCK],
+  [{}, [], /^working/],
+  [{}, ['pause db from 5s to 7s'], /^working/],
+  [{}, ['kill db at 5s', 'restart db at 7s'], /^working/],
+  [{}, [CUT, 'kill db at 6.9s', 'restart db at 7s'], STUCK],
+  [{}, ['cut api->db from 5s to 7s', 'kill db at 6.9s', 'restart db at 7s'], /^working/],
+  [{}, [CUT, 'crash api at 6.9s', 'restart api at 7s', 'fail 100% at db from 8s to 9s'], /^working/],
+  [{ timeoutMs: 3000 }, [CUT], /^working/],
+  [{ deadlineMs: 3000 }, [CUT], /^working/],
+])('a breaker with %j, whose trial call meets %j, ends as %s', async (policies, lines, ending) => {
+  const connections = [
+    { from: 'users', to: 'api', timeoutMs: 1000 },
+    { from: 'api', to: 'db', breaker: { trialCalls: 1, openMs: 3000 }, ...policies },
+  ]
+  const interventions = ['traffic x4 from 0s to 9s', 'fail 100% at db from 2s to 4s', ...lines]
+  const { run, pattern } = await readInput({ design: { ...designWith({}), connections }, interventions, until: '20s' })
+  const { history } = createObserver(run, pattern)(run, run.until)
+  const statuses = history.changes.map(history.resolve).map(({ level, says }) => `${level}: ${says.en}`)
+  expect(statuses.at(-1)).toMatch(ending)
+  expect(statuses.join().includes('lost trial call')).toBe(ending === STUCK)
+})

@@ -106,7 +106,19 @@ function call(walk: Walk, caller: Caller, id: string | undefined, subject: Subje
   const { openBreakers = [] } = designFields.of(walk.nodes[caller.node])
   if (!openBreakers.includes(target.id)) return trouble
   if (isFailing(trouble)) return { ...trouble, rule: trouble.rule ?? RULES.failsFast }
-  const cause = { en: `a breaker of @${caller.node} is open`, fr: `un disjoncteur de @${caller.node} est ouvert` }
+  return explainBreaker(walk, caller.node, target.id)
+}
+
+/** The trouble with a breaker that is not closed, although its target could answer. */
+function explainBreaker({ folded }: Now, node: string, target: string): Trouble {
+  if (folded.trials.calls.some((trial) => trial.isLost && trial.from === node && trial.target === target)) {
+    const cause = {
+      en: `a breaker of @${node} waits for a lost trial call that has no timeout`,
+      fr: `un disjoncteur de @${node} attend sans timeout un appel de test perdu`,
+    }
+    return { harm: 'some', cause, isUnsure: true }
+  }
+  const cause = { en: `a breaker of @${node} is open`, fr: `un disjoncteur de @${node} est ouvert` }
   return { harm: 'some', cause, rule: RULES.trialCalls }
 }
 

@@ -1,5 +1,6 @@
 // What the status of a design reads, and what it finds wrong with a call.
 import type { Present } from '../../pattern-api/status.ts'
+import { combineFolds } from '../../pattern-parts/status/statusFolds.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
@@ -8,6 +9,7 @@ import type { Component, Design } from '../design.ts'
 import type { Visit } from '../document/traffic.ts'
 import type { DesignTrace } from '../messages.ts'
 import { type Losses, lossesFold } from './losses.ts'
+import { type Trials, trialsFold } from './trialCalls.ts'
 
 /** By node, when the control plane last answered one of its reports (ms). That renews a primary's lease. */
 export type Renewals = Readonly<Record<string, number>>
@@ -24,17 +26,11 @@ export const renewalsFold: TraceFold<Renewals, DesignTrace> = {
 export interface Past {
   readonly renewals: Renewals
   readonly losses: Losses
+  readonly trials: Trials
 }
 
 export function pastFold(design: Design): TraceFold<Past, DesignTrace> {
-  const { start, next } = lossesFold(design)
-  return {
-    start: { renewals: renewalsFold.start, losses: start },
-    next(past, event, id) {
-      const [renewals, losses] = [renewalsFold.next(past.renewals, event, id), next(past.losses, event, id)]
-      return renewals === past.renewals && losses === past.losses ? past : { renewals, losses }
-    },
-  }
+  return combineFolds({ renewals: renewalsFold, losses: lossesFold(design), trials: trialsFold(design) })
 }
 
 export interface Now extends Present<Past, DesignTrace> {
