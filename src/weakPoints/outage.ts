@@ -31,8 +31,8 @@ export interface Sample {
 
 type Counts = Pick<Outage, 'requests' | 'missed'>
 
-/** `percent` is the success that its strictest objective wants. */
-type RouteLosses = Outage & { readonly percent: number }
+/** `percent` is the success that its strictest objective wants. `saved` counts the requests that only succeeded after the period. */
+type RouteLosses = Outage & { readonly percent: number; readonly saved: number }
 
 /** The counts cover the requests of all routes that started in the period. */
 export interface Losses extends Counts {
@@ -54,13 +54,13 @@ export function measureLosses(design: Design, outcomes: Outcomes, period: Period
       const target = targetIn(design, { ...strictest, client, route })
       const tally = outcomes.tally(target, period.fromUs, period.untilUs)
       const missed = new Set(tally.missed)
-      const samples = outcomes
-        .startedIn(period)
-        .filter(({ invoked }) => target.counts(invoked))
+      const started = outcomes.startedIn(period).filter(({ invoked }) => target.counts(invoked))
+      const samples = started
         .filter((request) => missed.has(request) || (request.completed?.t ?? 0) <= period.untilUs)
         .map((request) => ({ startUs: request.invoked.t, isMissed: missed.has(request), endUs: request.completed?.t }))
       const outage = findOutage(samples, period, target.percent)
-      return [{ client, route, percent: target.percent, ...outage, ...(tally.open > 0 && UNFINISHED) }]
+      const saved = started.length - samples.length
+      return [{ client, route, percent: target.percent, saved, ...outage, ...(tally.open > 0 && UNFINISHED) }]
     }),
   )
   const worst = worstOutage(routes)
@@ -79,12 +79,19 @@ export function measureLosses(design: Design, outcomes: Outcomes, period: Period
 export function worstOutage(routes: readonly RouteLosses[]): Outage | null {
   const [worst] = routes
     .filter((one) => one.endedAfterMs !== null || !meets(one.percent, one.missed, one.requests))
-    .map(({ percent: _, ...outage }) => outage)
+    .map(({ percent: _, saved: __, ...outage }) => outage)
     .sort(
       (a, b) =>
         Number(a.successPercent === null) - Number(b.successPercent === null) || lostPercent(b) - lostPercent(a),
     )
   return worst ?? null
+}
+
+/** True if an outage is said to hit all requests, although some were sent so late that the end of the fault saved them. */
+export function sparesLastRequests(outage: Outage, { routes }: Losses): boolean {
+  const isAllMissed = ({ client, route, successPercent, missed, requests }: Outage) =>
+    client === outage.client && route === outage.route && successPercent === 0 && missed === requests
+  return routes.some((one) => one.saved > 0 && (outage.isTotal || isAllMissed(one)))
 }
 
 export function lostPercent({ requests, missed }: Counts): number {

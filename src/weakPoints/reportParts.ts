@@ -60,16 +60,28 @@ export function faultTableOf(
     const found = shown.find((one) => isSameRow(one, row) && one.fault === kind)
     return found ? cellOf(found) : null
   }
+  const titleOf = (row: Row) => (row.isStandby ? nameStandby(nameOf(row.component))[language] : nameOf(row.component))
+  const hidesOutage = (tried: Case) => Boolean(tried.outage) && formatCell(design, tried, language) === '✓'
+  const tolerated = [
+    ...rows.flatMap((row) => {
+      const kinds = shown
+        .filter((one) => isSameRow(one, row) && hidesOutage(one))
+        .map(({ fault }) => FAULT_NAMES[fault][language])
+      return kinds.length > 0 ? `${titleOf(row)} (${kinds.join(', ')})` : []
+    }),
+    ...system.filter(hidesOutage).map(({ title }) => title[language]),
+  ]
   return {
     caption: texts.table(printTime(FAULT_FROM_US), printTime(faultsEndAt * US_PER_MS), SLOWDOWN),
     columns: columns.map((kind) => FAULT_NAMES[kind][language]),
     rows: rows.map((row) => ({
-      title: row.isStandby ? nameStandby(nameOf(row.component))[language] : nameOf(row.component),
+      title: titleOf(row),
       cells: columns.map((kind) => cellAt(row, kind)),
     })),
     system: system.map((tried) => ({ title: tried.title[language], ...cellOf(tried) })),
     notes: [
       ...emptyZonesOf(design).map((zone) => describeEmptyZone(zone)[language]),
+      ...(tolerated.length > 0 ? [texts.tolerated(tolerated.join(', '))] : []),
       texts.legend,
       ...(all.flatMap(shownViolations).some(({ severity }) => severity.unit === 'wait-ms') ? [texts.waitLegend] : []),
       ...(all.some(({ collapse }) => collapse) ? [texts.collapseLegend] : []),

@@ -11,6 +11,7 @@ const en = {
   table: (from: string, to: string, factor: number) =>
     `With a fault from ${from} to ${to}, worst first. Slow means ${factor} times slower.`,
   legend: `A percentage is the success of its route during the fault, or “for” as long as its outage lasted.\n“Cut off” always counts, but is shown only where it differs from “Silent”.`,
+  tolerated: (faults: string) => `Despite the ✓, requests fail or are late within the tolerated outage: ${faults}.`,
   waitLegend: 'A time alone is the longest wait of a message.',
   collapseLegend: '∞: stays down after the fault.',
   warningLegends: {
@@ -69,6 +70,8 @@ const fr: typeof en = {
   table: (from, to, factor) =>
     `Avec une panne de ${from} à ${to}, par gravité décroissante. Un réplica ralenti met ${factor} fois plus de temps.`,
   legend: `Un pourcentage donne la réussite de sa route, pendant la panne ou « sur » la durée de son interruption.\nL’isolement compte toujours, mais n’est affiché que s’il diffère du silence.`,
+  tolerated: (faults) =>
+    `Malgré le ✓, des requêtes échouent ou arrivent trop tard pendant l’interruption tolérée : ${faults}.`,
   waitLegend: 'Une durée seule est la plus longue attente d’un message.',
   collapseLegend: '∞ : aucun rétablissement.',
   warningLegends: {

@@ -16,8 +16,9 @@ import { type Fault, interventionsOf, lastEndUs } from './faults.ts'
 import { exceedsChance, hasRecovered } from './figures.ts'
 import { growingBacklogs } from './growingBacklogs.ts'
 import type { DesignJob, DesignJobResult } from './judgeDesign.ts'
+import { sparesLastRequests } from './outage.ts'
 import { ownOutageOf } from './severity.ts'
-import { describeCollapse, describeOutage } from './tableTexts.ts'
+import { describeCollapse, describeOutage, exceptTheLast } from './tableTexts.ts'
 import { isWorse, withFault } from './violations.ts'
 import { unfinishedWorkOf } from './warnings.ts'
 import {
@@ -113,8 +114,12 @@ export async function judgeCase(table: Table, fault: Fault | null): Promise<Case
     ? [...new Set(missed)].filter((id) => verdicts[id] === 'untested').concat(unchangedHarms(design, normal, result))
     : []
   const isMeasured = fault !== null && result.isComplete
-  const withText = (outage: Outage | null) =>
-    outage && { ...outage, text: nameComponents(toSentence(describeOutage(design, outage)), design) }
+  function withText(outage: Outage | null) {
+    if (!outage) return null
+    const clause = describeOutage(design, outage)
+    const exact = sparesLastRequests(outage, result.losses) ? exceptTheLast(clause) : clause
+    return { ...outage, text: nameComponents(toSentence(exact), design) }
+  }
   const violations = result.violations.map((violation): ObjectiveViolation => {
     if (!fault) return violation
     const isSame = sameWithoutFault.includes(violation.objective)

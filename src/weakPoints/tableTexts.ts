@@ -201,6 +201,11 @@ export function describeOutage(design: Design, outage: Outage): LocalizedText {
   }
 }
 
+export const exceptTheLast = ({ en, fr }: LocalizedText): LocalizedText => ({
+  en: `${en}, except those that succeed just after it ends`,
+  fr: `${fr}, sauf celles qui aboutissent juste après sa fin`,
+})
+
 export const nameStandby = (name: string): LocalizedText => ({ en: `${name} (standby)`, fr: `${name} (secours)` })
 
 export function nameSystemFault(fault: SystemFault): LocalizedText {

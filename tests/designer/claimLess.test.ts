@@ -165,3 +165,34 @@ test('nobody is told to accept the faults of a database under which the system c
   expect((await judgeCase(table, crash('db'))).collapse).not.toBeNull()
   expect((await findRemedies(table, crash('db'))).obstacle?.en ?? '').not.toContain('accept')
 })
+
+describe('a single server, whose objective tolerates an outage', () => {
+  const design = {
+    faultlineDesign: 1,
+    components: [
+      { id: 'users', kind: 'client', routes: { read: 1 } },
+      { id: 'web', kind: 'service', routes: { read: [{ call: 'db' }] } },
+      { id: 'db', kind: 'database' },
+    ],
+    connections: [
+      { from: 'users', to: 'web', timeoutMs: 3000 },
+      { from: 'web', to: 'db', timeoutMs: 500 },
+    ],
+    objectives: [{ kind: 'success', maxOutageMs: 3000 }],
+  }
+
+  test('keeps the tick of its rolling restart, with a note that names no harmless fault and no miss', async () => {
+    const { out } = await runCommand('weak-points web.json', { 'web.json': JSON.stringify(design) })
+    expect(out).toContain('Rolling restart  (✓)')
+    expect(out).toContain('requests fail or are late within the tolerated outage: Rolling restart.')
+  })
+
+  test.each<[Fault, string]>([
+    [crash('db'), ', except those that succeed just after it ends'],
+    [crash('web'), ''],
+    [{ component: 'web', kind: 'kill' }, ''],
+  ])('loses all its requests under %o%s', async (fault, exception) => {
+    const { outage } = await judgeCase(await tableOf(design), fault)
+    expect(outage?.text.en).toBe(`All “read” requests fail or are late during the fault${exception}.`)
+  })
+})

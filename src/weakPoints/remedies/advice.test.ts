@@ -123,7 +123,9 @@ describe('the advice of an engineer', { tags: 'long' }, () => {
     const { outage, losses } = await judgeCase(await tableOf({ ...design, network: { latencyMs: 30 } }), crash('api'))
     // The last requests arrive after the repair, and are left out.
     expect(losses.missed).toBe(losses.requests)
-    expect(outage?.text.en).toBe('All requests fail or are late during the fault.')
+    expect(outage?.text.en).toBe(
+      'All requests fail or are late during the fault, except those that succeed just after it ends.',
+    )
   })
 
   test('the zone that remains gets enough replicas for the whole load', async () => {

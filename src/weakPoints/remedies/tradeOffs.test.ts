@@ -14,7 +14,7 @@ const design = designOf({
 
 /** Takes the misses among 100 requests of each route. */
 function lossesOf(read: number, write: number): Losses {
-  const route = { client: 'users', requests: 100, successPercent: null, percent: 99, endedAfterMs: null }
+  const route = { client: 'users', requests: 100, successPercent: null, percent: 99, saved: 0, endedAfterMs: null }
   const routes = Object.entries({ read, write }).map(([name, missed]) => ({ ...route, route: name, missed }))
   return { requests: 200, missed: read + write, routes, outage: null }
 }
