@@ -24,6 +24,7 @@ test('reports how many runs found no violation, and suggests what to try next', 
   expect(code).toBe(0)
   expect(out).toContain('No violation found in 5 runs. A search is not a proof, though.')
   expect(out).toContain('“--set votesOnDisk=off”')
+  expect(out).toContain('Another “--seed”')
 })
 
 test('tries faults outside the assumptions of the claim only if --all-faults is given', async () => {

@@ -312,7 +312,7 @@ function suggestNextSteps({ target, pattern, claim, outOfTime }: FinishedSearch)
   const longerSearch = outOfTime ? '--time DURATION' : '--budget N'
   const suggestions = [safeguardOptions.join(' '), target.allFaults ? '' : '--all-faults', longerSearch].filter(Boolean)
   return {
-    en: `To widen the search, try ${suggestions.map((suggestion) => `“${suggestion}”`).join(' or ')}.`,
-    fr: `Pour élargir la recherche, essayez ${suggestions.map((suggestion) => `« ${suggestion} »`).join(' ou ')}.`,
+    en: `To widen the search, try ${suggestions.map((suggestion) => `“${suggestion}”`).join(' or ')}. Another “--seed” tries other runs.`,
+    fr: `Pour élargir la recherche, essayez ${suggestions.map((suggestion) => `« ${suggestion} »`).join(' ou ')}. Une autre graine (« --seed ») donne d’autres exécutions.`,
   }
 }
