@@ -60,8 +60,11 @@ export function kindOf(run: Period, healthy: Period, unsent: number): ImpactKind
   const hasLostWork = status.kind === 'some-failed' && healthy.status.kind !== status.kind
   const isOverdue = requests.longestWait > slowAfter(Math.max(requests.slowest, usual.slowest, usual.longestWait))
   const isSlower = requests.median > slowAfter(usual.median) || requests.slowest > slowAfter(usual.slowest)
+  // An overloaded system ends `stopped` without the faults too, but may serve requests until then.
+  const isWorseOff =
+    healthy.status.level !== 'stopped' || isMoreThanChance(usual.counts.succeeded, requests.counts.succeeded)
 
-  if (status.level === 'stopped' && healthy.status.level !== 'stopped') return 'down'
+  if (status.level === 'stopped' && isWorseOff) return 'down'
   if (status.kind === 'partly-down') return status.kind
   if (isSilent && !isServing(status) && !requests.pastSilences.some(isAsLong)) return 'down'
   if (wasStopped || isSilent || requests.pastSilences.some(isOutage)) return 'interrupted'

@@ -1,9 +1,10 @@
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { ImpactKind } from './kind.ts'
 
-export const IMPACT_NAMES: Readonly<Record<ImpactKind, LocalizedText>> = {
+/** The names in the heading of `why`. `unnoticed` has none, since a claim can be violated while requests fare as usual. */
+export const IMPACT_NAMES: Readonly<Record<ImpactKind, LocalizedText | null>> = {
   untouched: { en: 'Same messages', fr: 'Mêmes messages' },
-  unnoticed: { en: 'No harm measured', fr: 'Aucune gêne mesurée' },
+  unnoticed: null,
   slower: { en: 'Slower', fr: 'Plus lent' },
   behind: { en: 'Behind', fr: 'En retard' },
   'some-failed': { en: 'Some failures', fr: 'Échecs partiels' },

@@ -49,6 +49,15 @@ test('a harmless warning does not turn an early loss into a stop', async () => {
   expect(impact?.status).toMatchObject({ level: 'degraded', says: { en: expect.stringContaining('95%') } })
 })
 
+test.each([
+  ['crash store at 2s', 'down'],
+  ['delay +1ms on * from 2s', 'unnoticed'],
+  ['crash store at 6s', 'unnoticed'],
+])('in a database that its load stops after 3 s, “%s” is %s', { tags: 'long' }, async (line, kind) => {
+  const impact = await reportImpact(...(await runOf('write-ahead-log', [line], 10, { requestRate: 150 })))
+  expect(impact).toMatchObject({ kind, alreadyDown: false })
+})
+
 test('a healthy run without requests is not already down', async () => {
   const impact = await reportImpact(...(await runOf('retry', ['crash service at 1s'], 4, { requestRate: 0 })))
   expect(impact).toMatchObject({ alreadyDown: false, status: { level: 'stopped' } })

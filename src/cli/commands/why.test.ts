@@ -90,6 +90,12 @@ test.each([
     })
 })
 
+test('the heading of `why` does not call a fault harmless because requests fare as usual', async () => {
+  const command = ['why', 'retry', '--until', '4s', '--do', 'delay +1ms on * from 1s']
+  expect((await runCommand(command)).out).toMatch(/^Impact of the faults\n/)
+  expect(JSON.parse((await runCommand([...command, '--json'])).out).impact.kind).toBe('unnoticed')
+})
+
 test('`why` gives the status of a run that a setting has stopped, and of no healthy one', async () => {
   const command = ['why', 'two-phase-commit', '--until', '12s']
   expect((await runCommand([...command, '--set', 'voteTimeout=1'])).out).toMatch(

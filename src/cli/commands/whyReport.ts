@@ -39,7 +39,8 @@ export function formatImpact(
     next?.link ?? '',
   ].filter((line) => line !== '')
   const name = alreadyDown ? ALREADY_DOWN : IMPACT_NAMES[kind]
-  return [`${IMPACT_HEADING[lang]} · ${name[lang]}`, ...lines.map(toSafeLine)]
+  const heading = IMPACT_HEADING[lang]
+  return [name ? `${heading} · ${name[lang]}` : heading, ...lines.map(toSafeLine)]
 }
 
 export function formatViolation(violation: ViolationReport, lang: Language): string[] {
