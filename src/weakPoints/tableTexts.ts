@@ -7,6 +7,7 @@ import { FAULT_NAMES } from '../designer/faultNames.ts'
 import type { FailureCount, Severity } from '../designer/measurements/measurements.ts'
 import { objectivesById } from '../designer/objectives/claimsOf.ts'
 import { describeObjective } from '../designer/objectives/wording.ts'
+import { quote } from '../runs/why/texts.ts'
 import { US_PER_MS } from '../sim/time.ts'
 import { formatDuration } from '../text/durations.ts'
 import { capitalize } from '../text/grammar.ts'
@@ -199,6 +200,11 @@ export function describeOutage(design: Design, outage: Outage): LocalizedText {
     fr: `${share.fr} ${fr} échouent ou arrivent trop tard ${time ? `pendant ${time.fr}, puis la route se rétablit` : 'pendant la panne'}`,
   }
 }
+
+export const exceptTheLast = ({ en, fr }: LocalizedText): LocalizedText => ({
+  en: `${en}, except those that succeed just after it ends`,
+  fr: `${fr}, sauf celles qui aboutissent juste après sa fin`,
+})
 
 export const nameStandby = (name: string): LocalizedText => ({ en: `${name} (standby)`, fr: `${name} (secours)` })
 
@@ -407,7 +413,7 @@ export function describeSpike(
   const titles = [...objectivesById(design)]
     .filter(([id]) => spike.verdicts[id] === 'violated')
     .map(([, objective]) => describeObjective(objective).title)
-  const missed = joinPhrases(titles.map(({ en, fr }) => ({ en: `“${en}”`, fr: `« ${fr} »` })))
+  const missed = joinPhrases(titles.map(quote))
   return after(
     titles.length > 0
       ? {

@@ -51,9 +51,7 @@ export function isFullyConnected({ partition, cuts }: Pick<Faults, 'partition' |
  */
 export function faultsAt(interventions: readonly Intervention[], t: number): Faults {
   // Sort by start time. Interventions that start together keep their order in the list.
-  const active = interventions
-    .filter((intervention) => isActive(intervention, t, interventions))
-    .sort((a, b) => startTime(a) - startTime(b))
+  const active = activeLines(interventions, t).sort((a, b) => startTime(a) - startTime(b))
   const ofKind = <K extends Intervention['kind']>(...kinds: K[]) =>
     active.filter((intervention): intervention is Extract<Intervention, { kind: K }> =>
       (kinds as string[]).includes(intervention.kind),
@@ -110,6 +108,15 @@ export function isActive(line: Intervention, t: number, script: readonly Interve
   return ('from' in line || line.kind === 'partition') && startTime(line) <= t && t < endTime(line, script)
 }
 
+/** Returns the lines for which `isActive` holds, in the script's order. */
+export function activeLines(script: readonly Intervention[], t: number): Intervention[] {
+  // Finding a partition's end takes a pass over the script, and only the latest to have begun can be in force.
+  let latest: Extract<Intervention, { kind: 'partition' }> | undefined
+  for (const line of script)
+    if (line.kind === 'partition' && line.at <= t && line.at >= (latest?.at ?? 0)) latest = line
+  return script.filter((line) => (line.kind !== 'partition' || line === latest) && isActive(line, t, script))
+}
+
 /** True if `line` ends `fault` when it comes later. There is one partition at a time, so the next one ends it too. */
 export function ends(line: Intervention, fault: Intervention): boolean {
   if (fault.kind === 'partition') return line.kind === 'heal' || line.kind === 'partition'
@@ -123,7 +130,10 @@ export function endTime(fault: Intervention, script: readonly Intervention[]): n
   const [start, place] = [startTime(fault), script.indexOf(fault)]
   const isLater = (line: Intervention, index: number) =>
     startTime(line) > start || (startTime(line) === start && index > place)
-  return Math.min(...script.filter((line, index) => ends(line, fault) && isLater(line, index)).map(startTime))
+  return script.reduce(
+    (end, line, index) => (isLater(line, index) && ends(line, fault) ? Math.min(end, startTime(line)) : end),
+    Number.POSITIVE_INFINITY,
+  )
 }
 
 /** Returns the kind of fault that blocks messages from `from` to `to`, or null if there is none. */
