@@ -1,5 +1,5 @@
 // A partition is drawn as a tear between its sides, and a cut as a short tear across its link.
-import { greatest, max, mean, min, range, sort } from 'd3-array'
+import { greatest, max, mean, min, pairs, range, sort } from 'd3-array'
 import type { Canvas, Place } from '../canvas/canvas.ts'
 import { centreOf, distanceBetween, ORIGIN, type Point } from '../canvas/geometry.ts'
 import { pathThrough, pointOnCircle } from '../canvas/primitives.ts'
@@ -49,14 +49,16 @@ function centroidOf(points: readonly Point[]): Point {
   return { x: mean(points, ({ x }) => x) ?? 0, y: mean(points, ({ y }) => y) ?? 0 }
 }
 
-const CROSSING_STEPS = 40
-
 /** Returns the fraction of a route at which it crosses the line, or null if it does not. */
-export function crossingOf(route: Route, { normal, offset }: Divide): number | null {
-  const isBeyond = (step: number) => project(route.pointAt(step / CROSSING_STEPS), normal) > offset
-  const startsBeyond = isBeyond(0)
-  for (let step = 1; step <= CROSSING_STEPS; step++)
-    if (isBeyond(step) !== startsBeyond) return (step - 0.5) / CROSSING_STEPS
+export function crossingOf({ points, length }: Route, { normal, offset }: Divide): number | null {
+  let travelled = 0
+  for (const [from, to] of pairs(points)) {
+    const before = project(from, normal) - offset
+    const after = project(to, normal) - offset
+    const distance = distanceBetween(from, to)
+    if (before > 0 !== after > 0) return (travelled + (distance * before) / (before - after)) / length
+    travelled += distance
+  }
   return null
 }
 
