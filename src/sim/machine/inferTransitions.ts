@@ -62,6 +62,14 @@ export function isStateTimer(chart: Statechart, state: string, timer: string): b
   )
 }
 
+/** True if a machine that is still in `state` after the stimulus must have taken one of that state's self-transitions. */
+export function forcesReentry(chart: Statechart, state: string, stimulus: Stimulus): boolean {
+  const candidates = findCandidates(chart, new Set([state]), (transition) => isTriggeredBy(transition, stimulus))
+  const alwaysExits =
+    candidates.every(({ targets }) => targets.length > 0) && candidates.some(({ guard }) => guard === null)
+  return alwaysExits && candidates.some(({ reenters }) => reenters)
+}
+
 function childrenOf({ states }: Statechart, path: string): ChartState[] {
   return states.filter(({ parent, kind }) => parent === path && kind !== 'history')
 }

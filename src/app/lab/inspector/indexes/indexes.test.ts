@@ -71,6 +71,27 @@ test('infers a re-entry when a timer of the current state restarts, and ignores 
   })
 })
 
+test.each([
+  [
+    'a self-transition',
+    [
+      { guard: 'ok', target: 'b' },
+      { target: 'a', reenter: true },
+    ],
+    5,
+  ],
+  ['a self-transition whose guard may fail', [{ guard: 'ok', target: 'a', reenter: true }], 0],
+  ['an internal transition too', [{ guard: 'ok' }, { target: 'a', reenter: true }], 0],
+])('infers a re-entry only if its trigger allows nothing else: %s', (_, retry, t) => {
+  const retrying = statechartOf(createMachine({ initial: 'a', states: { a: { on: { retry } }, b: {} } }))
+  const trace = createTraceBuffer([
+    stateEvent('n1', 'a', 0),
+    { type: 'timer.fired', node: 'n1', timer: 'retry', t: 5 },
+    { type: 'timer.set', node: 'n1', timer: 'retry', due: 9, t: 5, cause: 1 },
+  ])
+  expect(lastStateChange(indexStateChanges('n1', retrying)(trace), 3)?.t).toBe(t)
+})
+
 test('lists the effects of an event in order', () => {
   const updateIndex = indexEffects()
   const trace = createTraceBuffer([

@@ -1,6 +1,6 @@
 // An index of a node's state changes, including the re-entry of its current state.
 
-import { isStateTimer, stimulusOf } from '../../../../sim/machine/inferTransitions.ts'
+import { forcesReentry, isStateTimer, stimulusOf } from '../../../../sim/machine/inferTransitions.ts'
 import type { Statechart } from '../../../../sim/machine/statechart.ts'
 import { countBefore, createIncrementalReader } from '../../../../sim/replay/incrementalReader.ts'
 
@@ -13,7 +13,7 @@ export interface StateChange {
   /** The id of the trace event that caused the change. */
   readonly cause: number | undefined
   /** The reason for a crash that was not caused by an intervention. */
-  readonly reason: string | undefined
+  readonly reason?: string | undefined
 }
 
 interface StateChangeIndex {
@@ -24,7 +24,7 @@ interface StateChangeIndex {
 
 /**
  * Indexes the state changes of `node`. The trace has no event for a re-entry, so it is inferred from the restart of one
- * of the state's timers.
+ * of the state's timers, or of any timer if its trigger allows nothing else, as when a Raft candidate tries again.
  */
 export function indexStateChanges(node: string, chart: Statechart) {
   return createIncrementalReader<StateChangeIndex>(
@@ -41,8 +41,9 @@ export function indexStateChanges(node: string, chart: Statechart) {
       else if (event.type === 'node.away') add(last?.state ?? null, 'away')
       else if (event.type === 'timer.set' && last && last.state !== null && cause !== undefined) {
         // A timer with the same cause as the last change belongs to that change, so it is not a re-entry.
-        const isNewTrigger = cause !== last.cause && stimulusOf(events.at(cause)) !== null
-        if (isNewTrigger && isStateTimer(chart, last.state, event.timer)) add(last.state, last.state)
+        const stimulus = cause === last.cause ? null : stimulusOf(events.at(cause))
+        if (stimulus && (isStateTimer(chart, last.state, event.timer) || forcesReentry(chart, last.state, stimulus)))
+          add(last.state, last.state)
       }
     },
     (event) => 'node' in event && event.node === node,
