@@ -8,7 +8,7 @@ import { startTime } from '../../sim/intervention.ts'
 import type { Run } from '../../sim/run.ts'
 import { createConstantPace, type Pace } from '../../view/frame.ts'
 import type { Session } from '../store.ts'
-import { type CaptionFold, createCaptionFold, type TimedCaption } from './captionFold.ts'
+import { type CaptionFold, captionAt, createCaptionFold, type TimedCaption } from './captionFold.ts'
 import type { Flight } from './flights.ts'
 import { createHeadlineFinder, type Headline, withHeadlines } from './headlines.ts'
 import { latestIntervention } from './latestEdit.ts'
@@ -22,6 +22,8 @@ export type CaptionSpan = Pick<TimedCaption, 't' | 'readingS' | 'outdatedAt' | '
 export interface CaptionTracker {
   /** Returns the captions computed so far. */
   captions(): readonly TimedCaption[]
+  /** Returns the pattern's caption for what `node` does at exactly `t` (µs), even if playback skips or replaces it. */
+  nodeCaptionAt(node: string, t: number): TimedCaption | undefined
   /** Returns the violations in the part of the run that has been simulated. */
   headlines(): readonly Headline[]
   /**
@@ -151,6 +153,10 @@ export function createCaptionTracker(
   const paceMemo = createMemo<Pace>()
   return {
     captions,
+    nodeCaptionAt(node, t) {
+      const caption = captionAt(fold?.captions ?? NO_CAPTIONS, t)
+      return caption?.t === t && caption.node === node ? caption : undefined
+    },
     headlines,
     captionEnd,
     presentation,

@@ -77,6 +77,7 @@ export interface Playback {
   captions(): readonly TimedCaption[]
   /** Returns the violations of the open run that have been simulated so far, in order of time. */
   headlines(): readonly Headline[]
+  readonly nodeCaptionAt: CaptionTracker['nodeCaptionAt']
   readonly captionEnd: CaptionTracker['captionEnd']
   /** Returns the current position in whole µs. Use it as the time of a new intervention. */
   playhead(): number
@@ -244,6 +245,7 @@ export function createPlayback(deps: PlaybackDeps): Playback {
     frames: publisher.frames,
     captions: captionTracker.captions,
     headlines: captionTracker.headlines,
+    nodeCaptionAt: captionTracker.nodeCaptionAt,
     captionEnd: captionTracker.captionEnd,
     playhead: () => Math.floor(head.t),
   }
@@ -391,7 +393,7 @@ function createActions(
   }
 }
 
-export const { usePlayback, frames, captions, headlines, captionEnd, playhead } = createPlayback({
+export const { usePlayback, frames, captions, headlines, nodeCaptionAt, captionEnd, playhead } = createPlayback({
   session: { useSession, recording, statusHistory, reportPlayhead, getHistory },
   now: () => performance.now(),
   nextFrame: (paint) => requestAnimationFrame(paint),

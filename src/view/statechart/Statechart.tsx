@@ -1,17 +1,19 @@
 // Draws a statechart, with the active states in their tones and the last transition highlighted. The small version
 // labels only the transition just taken and those that leave the hovered, focused or selected state. The full version
-// labels all transitions.
+// labels every arrow.
 import { type KeyboardEvent, memo, useMemo, useRef, useState } from 'react'
 import type { Tone } from '../../pattern-api/role.ts'
 import type { Statechart as Chart } from '../../sim/machine/statechart.ts'
 import type { Unreached } from '../../sim/machine/unreached.ts'
+import { boxAround, centreOfBox } from '../geometry/boxes.ts'
+import { chooseArrowLabel } from './arrowLabel.ts'
 import type { Labeller } from './boxContent.ts'
-import { type ChartLayout, type StateBox, sourceBoxId } from './chartLayout.ts'
+import { type ChartLayout, nameAreaOf, type StateBox, sourceBoxId } from './chartLayout.ts'
 import { describeState } from './describeState.ts'
 import { chooseEdgesToLabel, placeFloatingLabels } from './floatingLabels.ts'
 import styles from './Statechart.module.css'
 import { StatechartBox } from './StatechartBox.tsx'
-import { EdgeArrow, EdgeLabel, FloatingEdgeLabel } from './StatechartEdge.tsx'
+import { EdgeArrow, EdgeLabel, SelfLoop } from './StatechartEdge.tsx'
 import type { StatechartTexts } from './texts.ts'
 import { UnreachedContext } from './UnreachedContext.ts'
 
@@ -32,7 +34,7 @@ export interface StatechartProps {
   /** In px. A narrower chart is centred in this width. */
   readonly availableWidth: number
   /** Scale factor. */
-  readonly zoom?: number
+  readonly zoom: number
   /** Id of the selected box. A second click deselects it. */
   readonly selected: string | null
   readonly onSelect: (id: string | null) => void
@@ -52,20 +54,20 @@ export const Statechart = memo(function Statechart(props: StatechartProps) {
     highlighted,
     unreached,
     availableWidth,
-    zoom = 1,
+    zoom,
     selected,
     onSelect,
   } = props
   const [hovered, setHovered] = useState<string | null>(null)
   const [focused, setFocused] = useState<string | null>(null)
   const svg = useRef<SVGSVGElement>(null)
-  const width = Math.max(layout.width, availableWidth)
+  const width = Math.max(layout.width, availableWidth / zoom)
   const left = (layout.width - width) / 2
   const inspected = hovered ?? focused ?? selected
   const floatingLabels = useMemo(() => {
     const requests = chooseEdgesToLabel(layout, chart, labeller, highlighted, inspected)
-    return placeFloatingLabels(layout, requests, { left, right: left + width }, texts.more)
-  }, [layout, chart, labeller, highlighted, inspected, left, width, texts])
+    return placeFloatingLabels(layout, requests, { left, right: left + width })
+  }, [layout, chart, labeller, highlighted, inspected, left, width])
   const { boxes, edges } = layout
   const tabStop = boxes.find(({ id }) => id === focused) ?? boxes.find((box) => isActive(box, active)) ?? boxes[0]
 
@@ -96,6 +98,7 @@ export const Statechart = memo(function Statechart(props: StatechartProps) {
           <StatechartBox
             key={box.id}
             box={box}
+            titleX={centreOfBox(box.isCompound ? nameAreaOf(box, edges) : box).x}
             name={describeState(box, { chart, layout, labeller, texts, active, unreached })}
             tone={tone(box.state.path)}
             active={isActive(box, active)}
@@ -116,13 +119,25 @@ export const Statechart = memo(function Statechart(props: StatechartProps) {
             emphasis={inspected === null ? 'normal' : sourceBoxId(edge) === inspected ? 'strong' : 'dimmed'}
           />
         ))}
-        {edges.map(({ id, label }) => label && <EdgeLabel key={id} label={label} highlighted={highlighted} />)}
-        {floatingLabels.map((floatingLabel) => (
-          <FloatingEdgeLabel
-            key={floatingLabel.edge.id}
-            floatingLabel={floatingLabel}
-            tone={tone(floatingLabel.edge.target)}
+        {boxes.map(
+          (box) =>
+            box.loop && (
+              <SelfLoop key={box.id} box={box} loop={box.loop} tone={tone(box.state.path)} highlighted={highlighted} />
+            ),
+        )}
+        {edges.map(({ id, target, label: room }) => {
+          if (!room) return null
+          const label = chooseArrowLabel(room, highlighted)
+          const placed = { ...label, ...boxAround(centreOfBox(room), label) }
+          return <EdgeLabel key={id} label={placed} tone={tone(target)} highlighted={highlighted} />
+        })}
+        {floatingLabels.map((label) => (
+          <EdgeLabel
+            key={label.edge.id}
+            label={label}
+            tone={tone(label.edge.target)}
             highlighted={highlighted}
+            isFloating
           />
         ))}
       </UnreachedContext>

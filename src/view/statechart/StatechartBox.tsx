@@ -1,8 +1,7 @@
-// Draws one state: its box (or its frame, if it has child states), its name, its internal transitions, the marker of an
-// initial state, and a loop for self-transitions.
+// Draws one state: its box (or its frame, if it has child states), its name, and the marker of an initial state.
 import { type CSSProperties, useContext } from 'react'
 import type { Tone } from '../../pattern-api/role.ts'
-import { LOOP_WIDTH, labelSizeOf, PADDING } from './boxContent.ts'
+import { PADDING } from './boxContent.ts'
 import type { StateBox } from './chartLayout.ts'
 import { LINE_HEIGHT } from './measureText.ts'
 import styles from './Statechart.module.css'
@@ -11,6 +10,8 @@ import { UnreachedContext } from './UnreachedContext.ts'
 
 interface Props {
   readonly box: StateBox
+  /** The centre of its title. */
+  readonly titleX: number
   /** Accessible name. */
   readonly name: string
   readonly tone: Tone
@@ -23,7 +24,17 @@ interface Props {
   readonly onSelect: () => void
 }
 
-export function StatechartBox({ box, name, tone, active, highlighted, selected, tabbable, ...callbacks }: Props) {
+export function StatechartBox({
+  box,
+  titleX,
+  name,
+  tone,
+  active,
+  highlighted,
+  selected,
+  tabbable,
+  ...callbacks
+}: Props) {
   const { x, y, width, height, isCompound, isAnyState, state, content } = box
   const { title, lines } = content
   const unreached = useContext(UnreachedContext)
@@ -70,10 +81,10 @@ export function StatechartBox({ box, name, tone, active, highlighted, selected, 
       {title.map((line, index) => (
         <text
           key={line}
-          className={isCompound ? `${styles.title} ${styles.frameTitle}` : styles.title}
-          x={isCompound ? x + PADDING.x : x + width / 2}
+          className={styles.title}
+          x={titleX}
           y={y + PADDING.y + (index + 0.5) * LINE_HEIGHT}
-          textAnchor={isCompound ? 'start' : 'middle'}
+          textAnchor="middle"
           dominantBaseline="central"
         >
           {line}
@@ -86,7 +97,6 @@ export function StatechartBox({ box, name, tone, active, highlighted, selected, 
         </>
       )}
       {state.initial && !isAnyState && <InitialMark x={x} y={y + PADDING.y + LINE_HEIGHT / 2} />}
-      {content.loopIds.length > 0 && <SelfLoop box={box} highlighted={highlighted} />}
     </g>
   )
 }
@@ -104,31 +114,6 @@ function InitialMark({ x, y }: { readonly x: number; readonly y: number }) {
     <g className={styles.initial}>
       <circle cx={x - 19} cy={y} r={3.5} />
       <path d={`M${x - 16} ${y}h10M${x - 1} ${y}l-7-4v8z`} />
-    </g>
-  )
-}
-
-function SelfLoop({
-  box: { x, y, width, height, content },
-  highlighted,
-}: {
-  readonly box: StateBox
-  readonly highlighted: Props['highlighted']
-}) {
-  const right = x + width
-  const centreY = y + height / 2
-  const { loopLines, loopIds } = content
-  const unreached = useContext(UnreachedContext)
-  return (
-    <g className={styles.edge} data-unreached={loopIds.every((id) => unreached?.transitions.has(id))}>
-      <path className={styles.edgeLine} d={`M${right} ${centreY - 6}c20-10 20 22 7 12`} />
-      <path className={styles.arrowhead} d={`M${right} ${centreY + 6}l7-4v8z`} />
-      <StatechartLabel
-        x={right + LOOP_WIDTH}
-        y={centreY - labelSizeOf(loopLines).height / 2 + 2}
-        lines={loopLines}
-        highlighted={highlighted}
-      />
     </g>
   )
 }

@@ -1,11 +1,11 @@
-// Draws an edge of a statechart and its label, which is either part of the layout or floats over it.
+// Draws a statechart's arrows and their labels.
 import { curveBumpY, line } from 'd3-shape'
 import { useContext } from 'react'
 import type { Tone } from '../../pattern-api/role.ts'
-import type { Point } from '../geometry/boxes.ts'
-import type { PlacedEdge } from './chartLayout.ts'
-import type { FloatingLabel } from './floatingLabels.ts'
-import { LINE_HEIGHT } from './measureText.ts'
+import type { Box, Point } from '../geometry/boxes.ts'
+import { type ArrowLabel, chooseArrowLabel } from './arrowLabel.ts'
+import { LOOP_WIDTH } from './boxContent.ts'
+import type { Loop, PlacedEdge } from './chartLayout.ts'
 import styles from './Statechart.module.css'
 import { toneStyle } from './StatechartBox.tsx'
 import { StatechartLabel } from './StatechartLabel.tsx'
@@ -38,48 +38,58 @@ export function EdgeArrow({ edge: { points, ids }, tone, highlighted, emphasis }
 }
 
 interface EdgeLabelProps {
-  readonly label: NonNullable<PlacedEdge['label']>
+  readonly label: Point & ArrowLabel
+  /** The tone of the target state. */
+  readonly tone: Tone
   readonly highlighted: ReadonlySet<number>
+  /** True if the layout has kept no room for it, so that it may cover other arrows. */
+  readonly isFloating?: boolean
 }
 
-export function EdgeLabel({ label: { x, y, width, height, lines }, highlighted }: EdgeLabelProps) {
+export function EdgeLabel({
+  label: { x, y, width, height, lines, more },
+  tone,
+  highlighted,
+  isFloating,
+}: EdgeLabelProps) {
   return (
-    <g className={styles.label} data-label="true">
-      <rect className={styles.labelBackground} x={x} y={y} width={width} height={height} rx={4} />
-      <StatechartLabel x={x + 4} y={y + 2} lines={lines} highlighted={highlighted} />
+    <g
+      className={styles.label}
+      style={toneStyle(tone)}
+      data-label={isFloating ? 'floating' : 'placed'}
+      data-highlighted={lines.some(({ label }) => highlighted.has(label.id))}
+    >
+      <rect className={styles.labelBackground} x={x} y={y} width={width} height={height} rx={5} />
+      <StatechartLabel x={x + 4} y={y + 2} lines={lines} highlighted={highlighted} more={more} />
     </g>
   )
 }
 
-interface FloatingEdgeLabelProps {
-  readonly floatingLabel: FloatingLabel
-  readonly tone: Tone
-  readonly highlighted: ReadonlySet<number>
+interface SelfLoopProps extends Pick<EdgeLabelProps, 'tone' | 'highlighted'> {
+  readonly box: Box
+  readonly loop: Loop
 }
 
-export function FloatingEdgeLabel({
-  floatingLabel: { x, y, width, height, lines, overflowText, edge },
-  tone,
-  highlighted,
-}: FloatingEdgeLabelProps) {
+export function SelfLoop({ box: { x, y, width, height }, loop, tone, highlighted }: SelfLoopProps) {
+  const unreached = useContext(UnreachedContext)
+  const right = x + width
+  const centreY = y + height / 2
+  const label = loop.label && chooseArrowLabel(loop.label, highlighted)
   return (
     <g
-      className={`${styles.label} ${styles.floatingLabel}`}
+      className={styles.edge}
       style={toneStyle(tone)}
-      data-highlighted={edge.ids.some((id) => highlighted.has(id))}
+      data-highlighted={loop.ids.some((id) => highlighted.has(id))}
+      data-unreached={loop.ids.every((id) => unreached?.transitions.has(id))}
     >
-      <rect className={styles.labelBackground} x={x} y={y} width={width} height={height} rx={5} />
-      <StatechartLabel x={x + 4} y={y + 2} lines={lines} highlighted={highlighted} />
-      {overflowText !== '' && (
-        <text
-          className={styles.guard}
-          x={x + width - 6}
-          y={y + height - 2 - LINE_HEIGHT / 2}
-          textAnchor="end"
-          dominantBaseline="central"
-        >
-          {overflowText}
-        </text>
+      <path className={styles.edgeLine} d={`M${right} ${centreY - 6}c20-10 20 22 7 12`} />
+      <path className={styles.arrowhead} d={`M${right} ${centreY + 6}l7-4v8z`} />
+      {label && (
+        <EdgeLabel
+          label={{ ...label, x: right + LOOP_WIDTH, y: centreY - label.height / 2 }}
+          tone={tone}
+          highlighted={highlighted}
+        />
       )}
     </g>
   )

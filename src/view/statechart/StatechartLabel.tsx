@@ -1,5 +1,6 @@
 // Draws transition labels. Each has an icon for the kind of trigger, then the event and the guard.
 import { type CSSProperties, useContext } from 'react'
+import { COUNT_GAP } from './arrowLabel.ts'
 import { GUARD_INDENT, ICON_WIDTH, type LabelLine, type TransitionLabel } from './boxContent.ts'
 import { LINE_HEIGHT } from './measureText.ts'
 import styles from './Statechart.module.css'
@@ -10,10 +11,12 @@ interface Props {
   readonly y: number
   readonly lines: readonly LabelLine[]
   readonly highlighted: ReadonlySet<number>
+  /** Ends the last line. */
+  readonly more?: string
 }
 
 /** (x, y) is the top left corner of the first line. */
-export function StatechartLabel({ x, y, lines, highlighted }: Props) {
+export function StatechartLabel({ x, y, lines, highlighted, more }: Props) {
   const unreached = useContext(UnreachedContext)
   return lines.map(({ label, trigger, guard }, index) => {
     // Only the second line of a wrapped label omits the trigger. A label without a trigger is never wrapped.
@@ -30,6 +33,11 @@ export function StatechartLabel({ x, y, lines, highlighted }: Props) {
         <text x={x + ICON_WIDTH + (isFirstLine ? 0 : GUARD_INDENT)} y={centreY - 0.5} dominantBaseline="central">
           {trigger !== '' && <tspan className={styles.trigger}>{trigger}</tspan>}
           {guard !== '' && <tspan className={styles.guard}>{trigger === '' ? guard : ` ${guard}`}</tspan>}
+          {more && index === lines.length - 1 && (
+            <tspan className={styles.more} dx={COUNT_GAP}>
+              {more}
+            </tspan>
+          )}
         </text>
       </g>
     )

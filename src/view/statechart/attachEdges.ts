@@ -7,6 +7,8 @@ import type { Edge } from './edges.ts'
 /** The gap between two edges on one side of a box, and their minimum distance from its corners, in px. */
 const PORT_GAP = 16
 const CORNER_MARGIN = 12
+/** How far (px) an edge runs straight beyond a box's row, so that it enters its arrowhead from behind. */
+const STUB = 7
 
 /**
  * A state's box. If `isAnyState` is true, it is instead the "any state" box inside that state, where the transitions
@@ -26,7 +28,7 @@ interface Attachment {
   readonly approachX: number
   readonly y: number
   /**
-   * The y coordinate of the top or bottom of the row that contains the box. The edge runs vertically between there and
+   * The y coordinate just above or below the row that contains the box. The edge runs vertically between there and
    * the box.
    */
   readonly rowY: number
@@ -56,13 +58,10 @@ export function attachEdges(
       const xs = spreadAttachments(sideAttachments, x + CORNER_MARGIN, x + width - CORNER_MARGIN)
       for (const [index, { edge, end, y, rowY }] of sideAttachments.entries()) {
         const x = xs[index] as number
-        const endPoints =
-          rowY === y
-            ? [{ x, y }]
-            : [
-                { x, y },
-                { x, y: rowY },
-              ]
+        const endPoints = [
+          { x, y },
+          { x, y: rowY },
+        ]
         if (end === 'start') lines[edge]?.unshift(...endPoints)
         else lines[edge]?.push(...endPoints.reverse())
       }
@@ -88,9 +87,9 @@ function addAttachment(
     (other) => parentPathOf(other) === parentPathOf(box) && Math.abs(centreY(other) - centreY(box)) < 1,
   )
   if (from.y < centreY(box)) {
-    boxAttachments.top.push({ edge, end, approachX: from.x, y: box.y, rowY: Math.min(...row.map(({ y }) => y)) })
+    boxAttachments.top.push({ edge, end, approachX: from.x, y: box.y, rowY: Math.min(...row.map(({ y }) => y)) - STUB })
   } else {
-    const rowY = Math.max(...row.map(({ y, height }) => y + height))
+    const rowY = Math.max(...row.map(({ y, height }) => y + height)) + STUB
     boxAttachments.bottom.push({ edge, end, approachX: from.x, y: box.y + box.height, rowY })
   }
 }

@@ -1,11 +1,8 @@
-// The text in a statechart's boxes and labels, and the space that it needs. A 'small' chart shows only state names, and
-// a 'full' chart also labels all transitions. All lengths are in px.
+// The text in a statechart's boxes and labels, and the space that it needs. All lengths are in px.
 import type { MessageTone } from '../../pattern-api/role.ts'
 import type { ChartState, ChartTransition } from '../../sim/machine/statechart.ts'
 import { wrapText } from '../../text/wrapText.ts'
 import { LINE_HEIGHT, textWidth } from './measureText.ts'
-
-export type Detail = 'small' | 'full'
 
 /** What triggers a transition. It selects the icon in front of the label. */
 export type TriggerKind = 'message' | 'timer' | 'operator' | 'operation' | 'always'
@@ -36,36 +33,26 @@ export interface LabelLine {
 export interface BoxContent {
   readonly title: readonly string[]
   readonly lines: readonly LabelLine[]
-  /** The label of the self-transition loop, on the right of the box. */
-  readonly loopLines: readonly LabelLine[]
-  /** Ids of the transitions that the loop represents. */
-  readonly loopIds: readonly number[]
   readonly width: number
   readonly height: number
-  /** Space beside the box: on the left for the initial marker, and on the right for the loop. */
-  readonly marginLeft: number
-  readonly marginRight: number
 }
 
 export const PADDING = { x: 12, y: 7 }
 export const ICON_WIDTH = 18
-const MAX_LINE_WIDTH = 230
 const MIN_CONTENT_WIDTH = 44
 /** Indent of a guard on its own line. */
 export const GUARD_INDENT = 10
-const INITIAL_MARKER_WIDTH = 26
+export const INITIAL_MARKER_WIDTH = 26
 export const LOOP_WIDTH = 22
 
-export function toLabelLines(labels: readonly TransitionLabel[]): LabelLine[] {
-  return labels.flatMap((label): LabelLine[] => {
-    const { trigger, guard } = label
-    if (guard === '' || trigger === '' || lineWidth({ label, trigger, guard }) <= MAX_LINE_WIDTH)
-      return [{ label, trigger, guard }]
-    return [
-      { label, trigger, guard: '' },
-      { label, trigger: '', guard },
-    ]
-  })
+export function toLabelLines(label: TransitionLabel, maxWidth: number): LabelLine[] {
+  const { trigger, guard } = label
+  if (guard === '' || trigger === '' || lineWidth({ label, trigger, guard }) <= maxWidth)
+    return [{ label, trigger, guard }]
+  return [
+    { label, trigger, guard: '' },
+    { label, trigger: '', guard },
+  ]
 }
 
 function lineWidth({ label, trigger, guard }: LabelLine): number {
@@ -79,16 +66,14 @@ export function labelSizeOf(lines: readonly LabelLine[]): { readonly width: numb
   return { width: Math.max(0, ...lines.map(lineWidth)) + 8, height: lines.length * LINE_HEIGHT + 4 }
 }
 
-/** Padding inside a compound state. The top includes its title. */
-export const FRAME_PADDING = { top: 34, side: 14, bottom: 14 }
+/** Padding inside a compound state. Its title is above the top. */
+export const FRAME_PADDING = { top: 2, side: 14, bottom: 14 }
 
-/** Measures a state's box. `lines` are its internal transitions, and `loopLines` are its self-transitions. */
+/** Measures a state's box. `lines` are listed under its name. */
 export function measureBoxContent(
   state: ChartState,
   name: string,
   lines: readonly LabelLine[],
-  loopLines: readonly LabelLine[],
-  loopIds: readonly number[],
   maxTitleWidth: number,
 ): BoxContent {
   const title = wrapText(name, (line) => textWidth(line) <= maxTitleWidth)
@@ -97,12 +82,8 @@ export function measureBoxContent(
   return {
     title,
     lines,
-    loopLines,
-    loopIds,
     // The box has its own padding, so the 8 px that `labelSizeOf` adds are removed.
     width: Math.max(minWidth, ...title.map(textWidth), block.width - 8) + 2 * PADDING.x,
     height: title.length * LINE_HEIGHT + 2 * PADDING.y + (lines.length > 0 ? block.height + PADDING.y : 0),
-    marginLeft: state.initial ? INITIAL_MARKER_WIDTH : 0,
-    marginRight: loopIds.length > 0 ? LOOP_WIDTH + (loopLines.length > 0 ? labelSizeOf(loopLines).width : 0) : 0,
   }
 }

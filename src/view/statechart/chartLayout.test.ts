@@ -1,15 +1,21 @@
 // Lays out the machine of every role that has a statechart, plus two test machines. Each layout must contain all the
-// states and transitions of the machine's definition, without overlaps.
+// states of the machine's definition and all that changes them, without overlaps, and must fit its frame.
 // @module-tag long
-import { describe, expect, test } from 'vitest'
+import { assert, describe, expect, test } from 'vitest'
 import { type AnyStateMachine, setup } from 'xstate'
+import { CHART_FRAME } from '../../../tests/tools/chartFrame.ts'
 import { registry } from '../../patterns/registry.ts'
 import { hasStatechart, statechartOf, UNNAMED } from '../../sim/machine/statechart.ts'
-import type { Point } from '../geometry/boxes.ts'
-import { type Detail, LOOP_WIDTH, labelSizeOf } from './boxContent.ts'
-import { type ChartLayout, layOutChart, type PlacedEdge, type Rect, sourceBoxId } from './chartLayout.ts'
+import { type Box, overlaps, type Point, pad } from '../geometry/boxes.ts'
+import { chooseArrowLabel } from './arrowLabel.ts'
+import { LOOP_WIDTH, PADDING } from './boxContent.ts'
+import { type ChartLayout, nameAreaOf, type PlacedEdge, sourceBoxId } from './chartLayout.ts'
+import { fitFullChart, fitSmallChart } from './fitChart.ts'
 import { chooseEdgesToLabel, placeFloatingLabels } from './floatingLabels.ts'
 import { createLabeller, type RoleMetadata } from './labeller.ts'
+
+/** The inspector's width in px, with a scrollbar. */
+const PANEL_WIDTH = 304
 
 const nestedMachine = setup({ guards: { ok: () => true }, delays: { lease: 5 } }).createMachine({
   id: 'nested',
@@ -95,32 +101,28 @@ function countInConfig({ states = {}, on = {}, after = {}, always, onDone }: Con
   }
 }
 
-/** Returns the ids of the transitions that have a label in the layout. */
-function labelledTransitions({ boxes, edges }: ChartLayout): Set<number> {
-  const lines = [
-    ...boxes.flatMap(({ content }) => [...content.lines, ...content.loopLines]),
-    ...edges.flatMap(({ label }) => label?.lines ?? []),
-  ]
-  return new Set(lines.map(({ label }) => label.id))
-}
+const arrowsOf = ({ boxes, edges }: ChartLayout) => [...edges, ...boxes.flatMap(({ loop }) => loop ?? [])]
 
-/** Returns the rectangles that must not overlap: leaf states, loop labels and edge labels. */
-function obstaclesOf({ boxes, edges }: ChartLayout): { readonly name: string; readonly rect: Rect }[] {
+/** Returns the rectangles that must not overlap: leaf states, the names of the others, loop labels and edge labels. */
+function obstaclesOf({ boxes, edges }: ChartLayout): { readonly name: string; readonly rect: Box }[] {
   return [
-    ...boxes.filter(({ isCompound }) => !isCompound).map((box) => ({ name: box.id, rect: box })),
-    ...boxes
-      .filter(({ content }) => content.loopLines.length > 0)
-      .map((box) => {
-        const { width, height } = labelSizeOf(box.content.loopLines)
-        const x = box.x + box.width + LOOP_WIDTH
-        const y = box.y + box.height / 2 - height / 2
-        return { name: `loop of ${box.id}`, rect: { x, y, width, height } }
-      }),
+    ...boxes.map((box) => ({
+      name: box.id,
+      rect: box.isCompound ? pad(nameAreaOf(box, edges), -PADDING.y) : box,
+    })),
+    ...boxes.flatMap(({ id, x, y, width, height, loop }) =>
+      loop?.label
+        ? {
+            name: `loop of ${id}`,
+            rect: { ...loop.label, x: x + width + LOOP_WIDTH, y: y + (height - loop.label.height) / 2 },
+          }
+        : [],
+    ),
     ...edges.flatMap(({ id, label }) => (label ? [{ name: `label ${id}`, rect: label }] : [])),
   ]
 }
 
-/** Samples the curve that edgePaths.ts draws through the points. */
+/** Samples the curve that StatechartEdge.tsx draws through the points. */
 function sampleCurve(points: PlacedEdge['points']): Point[] {
   return points.slice(1).flatMap((to, index) => {
     const from = points[index] as Point
@@ -145,23 +147,17 @@ function findEdgeCollisions(layout: ChartLayout): string[] {
   })
 }
 
-function containsPoint(point: Point, { x, y, width, height }: Rect): boolean {
+function containsPoint(point: Point, { x, y, width, height }: Box): boolean {
   return point.x > x + 1 && point.x < x + width - 1 && point.y > y + 1 && point.y < y + height - 1
 }
 
 function findOverlaps(obstacles: ReturnType<typeof obstaclesOf>): string[] {
   return obstacles.flatMap(({ name, rect }, index) =>
-    obstacles.slice(index + 1).flatMap((other) => (overlap(rect, other.rect) ? [`${name} over ${other.name}`] : [])),
+    obstacles.slice(index + 1).flatMap((other) => (overlaps(rect, other.rect) ? [`${name} over ${other.name}`] : [])),
   )
 }
 
-function overlap(a: Rect, b: Rect): boolean {
-  return (
-    a.x + 0.5 < b.x + b.width && b.x + 0.5 < a.x + a.width && a.y + 0.5 < b.y + b.height && b.y + 0.5 < a.y + a.height
-  )
-}
-
-function isInside({ x, y, width, height }: Rect, layout: ChartLayout): boolean {
+function isInside({ x, y, width, height }: Box, layout: ChartLayout): boolean {
   return x >= 0 && y >= 0 && x + width <= layout.width && y + height <= layout.height
 }
 
@@ -174,31 +170,59 @@ describe.each(machines)('statechart layout: %s', (_, machine, metadata) => {
     expect(chart.transitions.filter(({ guard }) => guard?.includes(UNNAMED))).toEqual([])
   })
 
-  test.each(['en', 'fr'] as const)('the full layout (%s) shows every state and transition without overlaps', (lang) => {
-    const layout = layOutChart(chart, createLabeller(metadata, lang), 'full')
-    expect(layout.boxes.filter(({ isAnyState }) => !isAnyState)).toHaveLength(Math.max(1, expectedCounts.states))
-    expect([...labelledTransitions(layout)].sort((a, b) => a - b)).toEqual([
-      ...Array(expectedCounts.transitions).keys(),
-    ])
-    const obstacles = obstaclesOf(layout)
-    expect(findOverlaps(obstacles)).toEqual([])
-    expect(obstacles.filter(({ rect }) => !isInside(rect, layout))).toEqual([])
-    expect(findEdgeCollisions(layout)).toEqual([])
-  })
+  test.each(['en', 'fr'] as const)(
+    'the full layout (%s) names whichever transition fires, and nothing else moves',
+    (lang) => {
+      for (const { ids, label: room } of arrowsOf(
+        fitFullChart(chart, createLabeller(metadata, lang), CHART_FRAME).layout,
+      ))
+        for (const id of ids) {
+          assert(room)
+          const { lines, more, width, height } = chooseArrowLabel(room, new Set([id]))
+          const named = new Set(lines.map(({ label }) => label.id))
+          expect(named).toContain(id)
+          expect([named.size, more]).toEqual(ids.length > 2 ? [2, `+${ids.length - 2}`] : [ids.length, ''])
+          expect([width <= room.width, height <= room.height]).toEqual([true, true])
+        }
+    },
+  )
+
+  test.each(['en', 'fr'] as const)(
+    'the full layout (%s) fits the dialog, with every state and arrow and no overlap',
+    (lang) => {
+      const { layout, zoom } = fitFullChart(chart, createLabeller(metadata, lang), CHART_FRAME)
+      const fits = layout.width * zoom <= CHART_FRAME.width && layout.height * zoom <= CHART_FRAME.height
+      if (machine !== nestedMachine) expect(fits).toBe(true)
+      expect(layout.boxes.filter(({ isAnyState }) => !isAnyState)).toHaveLength(Math.max(1, expectedCounts.states))
+      expect(chart.transitions).toHaveLength(expectedCounts.transitions)
+      const listed = layout.boxes.flatMap(({ content }) => content.lines.map(({ label }) => label.id))
+      const expected = chart.transitions.filter(({ targets }) => targets.length > 0 || expectedCounts.states <= 1)
+      expect(new Set([...listed, ...arrowsOf(layout).flatMap(({ ids }) => ids)])).toEqual(
+        new Set(expected.map(({ id }) => id)),
+      )
+      for (const { id, isAnyState } of layout.boxes) if (isAnyState) expect(layout.edges.map(sourceBoxId)).toContain(id)
+      const obstacles = obstaclesOf(layout)
+      expect(findOverlaps(obstacles)).toEqual([])
+      expect(obstacles.filter(({ rect }) => !isInside(rect, layout))).toEqual([])
+      expect(findEdgeCollisions(layout)).toEqual([])
+    },
+  )
 
   test.each(['en', 'fr'] as const)(
     'the small layout (%s) shows every state and edge, and labels a highlighted transition',
     (lang) => {
       const labeller = createLabeller(metadata, lang)
-      const layout = layOutChart(chart, labeller, 'small', 288)
+      const { layout, zoom } = fitSmallChart(chart, labeller, PANEL_WIDTH)
+      expect(layout.width * zoom).toBeLessThanOrEqual(PANEL_WIDTH)
+      expect(14 * zoom, 'the size of its text').toBeGreaterThanOrEqual(10)
       expect(layout.boxes.filter(({ isAnyState }) => !isAnyState)).toHaveLength(Math.max(1, expectedCounts.states))
       const external = chart.transitions.filter(({ source, targets }) => targets.some((target) => target !== source))
       expect(new Set(layout.edges.flatMap(({ ids }) => ids))).toEqual(new Set(external.map(({ id }) => id)))
       expect(findOverlaps(obstaclesOf(layout))).toEqual([])
       expect(findEdgeCollisions(layout)).toEqual([])
       const bounds = {
-        left: Math.min(0, (layout.width - 288) / 2),
-        right: Math.max(layout.width, (layout.width + 288) / 2),
+        left: Math.min(0, (layout.width - PANEL_WIDTH) / 2),
+        right: Math.max(layout.width, (layout.width + PANEL_WIDTH) / 2),
       }
       for (const { ids } of layout.edges) {
         const highlighted = new Set(ids.slice(0, 1))
@@ -206,12 +230,11 @@ describe.each(machines)('statechart layout: %s', (_, machine, metadata) => {
           layout,
           chooseEdgesToLabel(layout, chart, labeller, highlighted, null),
           bounds,
-          String,
         )
         expect([floatingLabel?.lines[0]?.label.id, others]).toEqual([ids[0], []])
         if (!floatingLabel || machine === nestedMachine) continue
         expect(
-          layout.boxes.filter((box) => !box.isCompound && overlap(box, floatingLabel)).map(({ id }) => id),
+          layout.boxes.filter((box) => !box.isCompound && overlaps(box, floatingLabel)).map(({ id }) => id),
         ).toEqual([])
         expect([floatingLabel.x >= bounds.left, floatingLabel.x + floatingLabel.width <= bounds.right]).toEqual([
           true,
@@ -226,10 +249,10 @@ describe.each(machines)('floating labels: %s', (_, machine, metadata) => {
   test('the outgoing edges of a hovered or selected state are labelled first, and no labels overlap', () => {
     const chart = statechartOf(machine)
     const labeller = createLabeller(metadata, 'en')
-    const layout = layOutChart(chart, labeller, 'small', 288)
+    const { layout } = fitSmallChart(chart, labeller, PANEL_WIDTH)
     const bounds = {
-      left: Math.min(0, (layout.width - 288) / 2),
-      right: Math.max(layout.width, (layout.width + 288) / 2),
+      left: Math.min(0, (layout.width - PANEL_WIDTH) / 2),
+      right: Math.max(layout.width, (layout.width + PANEL_WIDTH) / 2),
     }
     const leaves = layout.boxes.filter(({ isCompound }) => !isCompound)
     for (const { id } of layout.boxes) {
@@ -238,7 +261,6 @@ describe.each(machines)('floating labels: %s', (_, machine, metadata) => {
         layout,
         chooseEdgesToLabel(layout, chart, labeller, allIds, id),
         bounds,
-        String,
       )
       if (machine !== nestedMachine && layout.edges.some((edge) => sourceBoxId(edge) === id)) {
         expect(sourceBoxId(floatingLabels[0]?.edge as PlacedEdge), id).toBe(id)
@@ -246,7 +268,7 @@ describe.each(machines)('floating labels: %s', (_, machine, metadata) => {
       const rects = [...leaves, ...floatingLabels]
       expect(
         floatingLabels.flatMap((floatingLabel) =>
-          rects.filter((rect) => rect !== floatingLabel && overlap(rect, floatingLabel)),
+          rects.filter((rect) => rect !== floatingLabel && overlaps(rect, floatingLabel)),
         ),
       ).toEqual([])
     }
@@ -255,28 +277,30 @@ describe.each(machines)('floating labels: %s', (_, machine, metadata) => {
 
 describe('nested states', () => {
   const chart = statechartOf(nestedMachine)
+  const labeller = createLabeller(noMetadata, 'en')
+  const layouts = {
+    small: fitSmallChart(chart, labeller, PANEL_WIDTH).layout,
+    full: fitFullChart(chart, labeller, CHART_FRAME).layout,
+  }
   const findBox = (layout: ChartLayout, id: string) =>
     layout.boxes.find((box) => box.id === id) as ChartLayout['boxes'][number]
 
-  test.each(['small', 'full'] satisfies Detail[])(
-    'child states lie inside their parents in the %s layout',
-    (detail) => {
-      const layout = layOutChart(chart, createLabeller(noMetadata, 'en'), detail)
-      for (const { state, isAnyState } of layout.boxes) {
-        if (state.parent === null || state.parent === '' || isAnyState) continue
-        const inner = findBox(layout, state.path)
-        const outer = findBox(layout, state.parent)
-        expect([inner.x > outer.x, inner.y > outer.y], state.path).toEqual([true, true])
-        expect(inner.x + inner.width, state.path).toBeLessThan(outer.x + outer.width)
-        expect(inner.y + inner.height, state.path).toBeLessThan(outer.y + outer.height)
-      }
-    },
-  )
+  test.each(['small', 'full'] as const)('child states lie inside their parents in the %s layout', (detail) => {
+    const layout = layouts[detail]
+    for (const { state, isAnyState } of layout.boxes) {
+      if (state.parent === null || state.parent === '' || isAnyState) continue
+      const inner = findBox(layout, state.path)
+      const outer = findBox(layout, state.parent)
+      expect([inner.x > outer.x, inner.y > outer.y], state.path).toEqual([true, true])
+      expect(inner.x + inner.width, state.path).toBeLessThan(outer.x + outer.width)
+      expect(inner.y + inner.height, state.path).toBeLessThan(outer.y + outer.height)
+    }
+  })
 
   test('every edge starts on the border of its source and ends on the border of its target', () => {
-    for (const detail of ['small', 'full'] satisfies Detail[]) {
-      const layout = layOutChart(chart, createLabeller(noMetadata, 'en'), detail)
-      const isOnBorder = ({ x, y, width, height }: Rect, point: { x: number; y: number } | undefined) =>
+    for (const detail of ['small', 'full'] as const) {
+      const layout = layouts[detail]
+      const isOnBorder = ({ x, y, width, height }: Box, point: { x: number; y: number } | undefined) =>
         point !== undefined &&
         point.x >= x &&
         point.x <= x + width &&
@@ -290,8 +314,7 @@ describe('nested states', () => {
   })
 
   test('the layout is deterministic', () => {
-    const labeller = createLabeller(noMetadata, 'en')
-    expect(layOutChart(chart, labeller, 'full')).toEqual(layOutChart(chart, labeller, 'full'))
+    expect(fitFullChart(chart, labeller, CHART_FRAME).layout).toEqual(layouts.full)
   })
 })
 
@@ -300,6 +323,12 @@ test('wraps state names to fit the available width', () => {
   const chart = statechartOf(breaker[1])
   const labeller = createLabeller(breaker[2], 'fr')
 
-  expect(layOutChart(chart, labeller, 'small').width).toBeGreaterThan(288)
-  expect(layOutChart(chart, labeller, 'small', 288).width).toBeLessThanOrEqual(288)
+  expect(fitSmallChart(chart, labeller, 1000).layout.width).toBeGreaterThan(288)
+  expect(fitSmallChart(chart, labeller, 288).zoom).toBe(1)
+})
+
+test('a full chart is enlarged up to twice, and shrinks to no less than 80%', () => {
+  const zoomIn = (side: number) =>
+    fitFullChart(statechartOf(nestedMachine), createLabeller(noMetadata, 'en'), { width: side, height: side }).zoom
+  expect([zoomIn(300), zoomIn(5000)]).toEqual([0.8, 2])
 })

@@ -1,15 +1,15 @@
 // Lays out a statechart: nested boxes, the edges between them, and labels that never overlap. The result is the same
 // everywhere, because text widths come from measureText.ts and not from the DOM.
 import type { ChartState, ChartTransition, Statechart } from '../../sim/machine/statechart.ts'
-import type { Point, Size } from '../geometry/boxes.ts'
+import { type Box, boxAround, type Point, type Size } from '../geometry/boxes.ts'
+import { type LabelRoom, labelRoomFor } from './arrowLabel.ts'
 import { attachEdges, isAncestor } from './attachEdges.ts'
 import {
   type BoxContent,
-  type Detail,
   FRAME_PADDING,
-  type LabelLine,
+  INITIAL_MARKER_WIDTH,
   type Labeller,
-  labelSizeOf,
+  LOOP_WIDTH,
   measureBoxContent,
   toLabelLines,
 } from './boxContent.ts'
@@ -22,28 +22,33 @@ import {
   groupTransitions,
   splitIntoSegments,
 } from './edges.ts'
-import { type Level, layOutLevel, type Side } from './levelLayout.ts'
-
-export interface Rect extends Point, Size {}
+import { crossesBorder, type Level, layOutLevel, type Side, type Spacing } from './levelLayout.ts'
 
 /**
  * A state's box. If `isAnyState` is true, it is instead the "any state" box inside that state, which is the source of
  * the transitions that apply to all of its children.
  */
-export interface StateBox extends Rect {
+export interface StateBox extends Box {
   readonly id: string
   readonly state: ChartState
   readonly isAnyState: boolean
   /** Whether it contains other boxes. */
   readonly isCompound: boolean
   readonly content: BoxContent
+  readonly loop: Loop | null
+}
+
+/** The arrow of a state's self-transitions, on the right of its box. */
+export interface Loop {
+  readonly ids: readonly number[]
+  readonly label: LabelRoom | null
 }
 
 export interface PlacedEdge extends Edge {
   readonly id: string
   /** From source to target. The edge meets both boxes vertically. */
   readonly points: readonly Point[]
-  readonly label: (Rect & { readonly lines: readonly LabelLine[] }) | null
+  readonly label: (Point & LabelRoom) | null
 }
 
 export interface ChartLayout extends Size {
@@ -52,11 +57,28 @@ export interface ChartLayout extends Size {
   readonly edges: readonly PlacedEdge[]
 }
 
+export interface ChartStyle {
+  /** The width (px) at which a state's name wraps. */
+  readonly maxTitleWidth: number
+  /** The width (px) at which a guard goes under its trigger. Without it, the chart has no labels. */
+  readonly maxLabelWidth?: number
+  readonly spacing: Spacing
+}
+
 const MARGIN = 8
 
 /** Returns the id of the box where an edge starts. */
 export function sourceBoxId({ source, target }: Edge): string {
   return isAncestor(source, target) ? `${source}${ANY_STATE}` : source
+}
+
+/** Returns the area of a compound state's name: its top left corner, or the right one if an edge is in the way. */
+export function nameAreaOf({ x, y, width, content }: StateBox, edges: readonly PlacedEdge[]): Box {
+  const left = { x, y, ...sizeOf(content) }
+  const isCrossed = edges.some(({ points }) =>
+    points.slice(1, -1).some((point) => Math.abs(point.y - y) < 1 && point.x > x && point.x < x + left.width),
+  )
+  return isCrossed ? { ...left, x: x + width - left.width } : left
 }
 
 export function statePathOfBox(id: string): string {
@@ -70,11 +92,11 @@ interface LayoutContext {
   readonly transitions: GroupedTransitions
   readonly segments: readonly EdgeSegment[]
   /** The label of each edge, by edge index. */
-  readonly labels: readonly (readonly LabelLine[])[]
+  readonly labels: readonly (LabelRoom | null)[]
   readonly labeller: Labeller
-  readonly detail: Detail
-  /** The width (px) at which a state's name wraps. */
-  readonly maxTitleWidth: number
+  readonly style: ChartStyle
+  /** Returns the label of these transitions, or null if the chart has no labels. */
+  readonly labelOf: (ids: readonly number[]) => LabelRoom | null
   /** Returns the side through which a segment crosses its parent's border. */
   readonly side: (segment: EdgeSegment) => Side
 }
@@ -84,37 +106,20 @@ interface MeasuredBox extends Size {
   readonly state: ChartState
   readonly isAnyState: boolean
   readonly content: BoxContent
+  readonly loop: Loop | null
   /** The layout of its children, or null if it has none. */
   readonly level: Level | null
   readonly children: readonly MeasuredBox[]
 }
 
-/** The widths at which state names wrap, in px. They are tried in order until the chart fits. */
-const TITLE_WIDTHS = { small: [116, 92, 72], full: [180] }
-
-/**
- * Lays out a chart. The 'small' layout has no labels, and wraps state names more tightly to try to fit `availableWidth`
- * px.
- */
-export function layOutChart(
-  chart: Statechart,
-  labeller: Labeller,
-  detail: Detail,
-  availableWidth = Number.POSITIVE_INFINITY,
-): ChartLayout {
-  const widths = TITLE_WIDTHS[detail]
-  const attempts = widths.map((maxTitleWidth) => () => layOutWithTitleWidth(chart, labeller, detail, maxTitleWidth))
-  let layout = (attempts[0] as () => ChartLayout)()
-  for (const next of attempts.slice(1)) if (layout.width > availableWidth) layout = next()
-  return layout
-}
-
-function layOutWithTitleWidth(
-  chart: Statechart,
-  labeller: Labeller,
-  detail: Detail,
-  maxTitleWidth: number,
-): ChartLayout {
+export function layOutChart(chart: Statechart, labeller: Labeller, style: ChartStyle): ChartLayout {
+  const { maxLabelWidth } = style
+  const labelOf = (ids: readonly number[]) =>
+    maxLabelWidth === undefined
+      ? null
+      : labelRoomFor(
+          ids.map((id) => toLabelLines(labeller.label(chart.transitions[id] as ChartTransition), maxLabelWidth)),
+        )
   const states = new Map(chart.states.map((state) => [state.path, state]))
   const transitions = groupTransitions(chart)
   const context: LayoutContext = {
@@ -122,10 +127,10 @@ function layOutWithTitleWidth(
     states,
     transitions,
     segments: transitions.edges.flatMap((edge, index) => splitIntoSegments(edge, index, states)),
-    labels: transitions.edges.map(({ ids }) => (detail === 'full' ? labelLinesOf(chart, labeller, ids) : [])),
+    labels: transitions.edges.map(({ ids }) => labelOf(ids)),
     labeller,
-    detail,
-    maxTitleWidth,
+    style,
+    labelOf,
     side: () => 'bottom',
   }
   // Whether an edge should cross a state's border at the top or the bottom depends on where its other end is. A first
@@ -134,12 +139,6 @@ function layOutWithTitleWidth(
   return context.segments.some(crossesBorder)
     ? runLayout({ ...context, side: (segment) => sideOf(segment, context, firstPass) })
     : firstPass
-}
-
-const crossesBorder = ({ from, to }: EdgeSegment) => from === BORDER || to === BORDER
-
-function labelLinesOf({ transitions }: Statechart, labeller: Labeller, ids: readonly number[]): LabelLine[] {
-  return toLabelLines(ids.map((id) => labeller.label(transitions[id] as ChartTransition)))
 }
 
 function sideOf({ edgeIndex, parent, to }: EdgeSegment, { transitions }: LayoutContext, { boxes }: ChartLayout): Side {
@@ -152,59 +151,36 @@ function sideOf({ edgeIndex, parent, to }: EdgeSegment, { transitions }: LayoutC
 }
 
 function measureBox(context: LayoutContext, state: ChartState): MeasuredBox {
-  const { chart, transitions, labeller, detail, maxTitleWidth, labels, side } = context
+  const { chart, transitions, labeller, style, labels, labelOf, side } = context
   const childStates = chart.states.filter(({ parent }) => parent === state.path)
-  const linesFor = (ids: readonly number[] = []) => (detail === 'full' ? labelLinesOf(chart, labeller, ids) : [])
-  const loopIds = transitions.loops.get(state.path) ?? []
-  const internalLines = linesFor(transitions.internal.get(state.path))
-  const content = measureBoxContent(
-    state,
-    labeller.title(state),
-    // A compound state lists its internal transitions in its "any state" box instead.
-    childStates.length > 0 ? [] : internalLines,
-    linesFor(loopIds),
-    loopIds,
-    maxTitleWidth,
-  )
-  if (childStates.length === 0)
-    return { state, isAnyState: false, content, level: null, children: [], ...sizeOf(content) }
+  const loopIds = transitions.loops.get(state.path)
+  const loop = loopIds ? { ids: loopIds, label: labelOf(loopIds) } : null
+  // A machine with a single state has nothing else to show than its internal transitions.
+  const isOnlyState = childStates.length === 0 && chart.states.length <= 2
+  const lines = isOnlyState ? labelOf(transitions.internal)?.transitions.flat() : undefined
+  const content = measureBoxContent(state, labeller.title(state), lines ?? [], style.maxTitleWidth)
+  const leaf = { state, isAnyState: false, content, loop, level: null, children: [], ...sizeOf(content) }
+  if (childStates.length === 0) return leaf
   const segments = context.segments.filter(({ parent }) => parent === state.path)
   const children = childStates.map((childState) => measureBox(context, childState))
-  if (internalLines.length > 0 || segments.some(({ from }) => from === ANY_STATE)) {
-    const anyStateContent = measureBoxContent(
-      { ...state, initial: false },
-      labeller.anyState,
-      internalLines,
-      [],
-      [],
-      maxTitleWidth,
-    )
-    children.unshift({
-      state,
-      isAnyState: true,
-      content: anyStateContent,
-      level: null,
-      children: [],
-      ...sizeOf(anyStateContent),
-    })
+  if (segments.some(({ from }) => from === ANY_STATE)) {
+    const anyState = measureBoxContent(state, labeller.anyState, [], style.maxTitleWidth)
+    children.unshift({ ...leaf, isAnyState: true, content: anyState, loop: null, ...sizeOf(anyState) })
   }
   const level = layOutLevel({
     children: new Map(children.map((child) => [idOf(child), outerSize(child)])),
     segments,
-    labelSize: ({ hasLabel, edgeIndex }) =>
-      hasLabel && labels[edgeIndex]?.length ? labelSizeOf(labels[edgeIndex]) : null,
+    labelSize: ({ hasLabel, edgeIndex }) => (hasLabel && labels[edgeIndex] ? sizeOf(labels[edgeIndex]) : null),
     side,
-    stacked: state.kind === 'parallel' && detail === 'small',
+    stacked: state.kind === 'parallel' && style.maxLabelWidth === undefined,
     initial: childStates.filter(({ initial }) => initial || state.kind === 'parallel').map(({ path }) => path),
-    padding: paddingOf(state),
-    detail,
+    padding: paddingOf(state, content),
+    spacing: style.spacing,
   })
   const { width, height } = level
-  const padding = paddingOf(state)
+  const padding = paddingOf(state, content)
   return {
-    state,
-    isAnyState: false,
-    content,
+    ...leaf,
     level,
     children,
     width: Math.max(content.width, width + 2 * padding.side),
@@ -216,14 +192,20 @@ const sizeOf = ({ width, height }: Size): Size => ({ width, height })
 const idOf = ({ isAnyState, state }: MeasuredBox) => (isAnyState ? ANY_STATE : state.path)
 
 /** Returns the padding around a state's children. The root state has no frame, only a margin. */
-function paddingOf({ parent }: ChartState) {
-  return parent === null ? { top: MARGIN, side: MARGIN, bottom: MARGIN } : FRAME_PADDING
+function paddingOf({ parent }: ChartState, title: Size) {
+  return parent === null
+    ? { top: MARGIN, side: MARGIN, bottom: MARGIN }
+    : { ...FRAME_PADDING, top: title.height + FRAME_PADDING.top }
 }
 
 /** Returns the size of a box including its initial marker and its loop. */
-function outerSize({ width, height, content: { marginLeft, marginRight, loopLines } }: MeasuredBox): Size {
-  return { width: marginLeft + width + marginRight, height: Math.max(height, labelSizeOf(loopLines).height) }
+function outerSize(box: MeasuredBox): Size {
+  const { width, height, loop } = box
+  const loopWidth = loop ? LOOP_WIDTH + (loop.label?.width ?? 0) : 0
+  return { width: markerWidthOf(box) + width + loopWidth, height: Math.max(height, loop?.label?.height ?? 0) }
 }
+
+const markerWidthOf = ({ state, isAnyState }: MeasuredBox) => (state.initial && !isAnyState ? INITIAL_MARKER_WIDTH : 0)
 
 function runLayout(context: LayoutContext): ChartLayout {
   const root = measureBox(context, context.chart.states[0] as ChartState)
@@ -232,7 +214,7 @@ function runLayout(context: LayoutContext): ChartLayout {
   const labels: (Point | null)[] = context.transitions.edges.map(() => null)
 
   function place(box: MeasuredBox, x: number, y: number): void {
-    const { state, isAnyState, content, level, children, width, height } = box
+    const { state, isAnyState, content, loop, level, children, width, height } = box
     // The root state gets a box only if the machine has no other states.
     if (state.parent !== null || isAnyState || !level) {
       boxes.push({
@@ -240,6 +222,7 @@ function runLayout(context: LayoutContext): ChartLayout {
         state,
         isAnyState,
         content,
+        loop,
         isCompound: level !== null,
         x,
         y,
@@ -249,7 +232,7 @@ function runLayout(context: LayoutContext): ChartLayout {
     }
     if (!level) return
     const left = x + (width - level.width) / 2
-    const top = y + paddingOf(state).top
+    const top = y + paddingOf(state, content).top
     const translate = (point: Point) => ({ x: left + point.x, y: top + point.y })
     for (const { segment, points, label } of level.segments) {
       const edgePoints = waypoints[segment.edgeIndex] as Point[]
@@ -262,12 +245,12 @@ function runLayout(context: LayoutContext): ChartLayout {
     for (const child of children) {
       const centre = translate(level.centres.get(idOf(child)) as Point)
       const outer = outerSize(child)
-      place(child, centre.x - outer.width / 2 + child.content.marginLeft, centre.y - child.height / 2)
+      place(child, centre.x - outer.width / 2 + markerWidthOf(child), centre.y - child.height / 2)
     }
   }
 
   const rootMargin = root.level ? 0 : MARGIN
-  place(root, rootMargin + root.content.marginLeft, rootMargin)
+  place(root, rootMargin, rootMargin)
   return {
     width: root.width + 2 * rootMargin,
     height: root.height + 2 * rootMargin,
@@ -276,13 +259,11 @@ function runLayout(context: LayoutContext): ChartLayout {
       ...(context.transitions.edges[index] as Edge),
       id: String(index),
       points,
-      label: placeEdgeLabel(labels[index] ?? null, context.labels[index] ?? []),
+      label: placeEdgeLabel(labels[index] ?? null, context.labels[index] ?? null),
     })),
   }
 }
 
-function placeEdgeLabel(centre: Point | null, lines: readonly LabelLine[]): PlacedEdge['label'] {
-  if (!centre) return null
-  const { width, height } = labelSizeOf(lines)
-  return { lines, width, height, x: centre.x - width / 2, y: centre.y - height / 2 }
+function placeEdgeLabel(centre: Point | null, room: LabelRoom | null): PlacedEdge['label'] {
+  return centre && room && { ...room, ...boxAround(centre, room) }
 }

@@ -17,22 +17,21 @@ interface Context {
 }
 
 export function describeState(
-  { id, isAnyState, state }: StateBox,
+  { id, isAnyState, state, loop }: StateBox,
   { chart, layout, labeller, texts, active, unreached }: Context,
 ): string {
   const titleOf = (path: string) => {
     const match = chart.states.find((candidate) => candidate.path === path)
     return match ? labeller.title(match) : path
   }
-  const exits = layout.edges
-    .filter((edge) => sourceBoxId(edge) === id)
-    .map(({ target, ids }) => {
-      const labels = ids.map((transitionId) => {
-        const label = formatLabel(labeller.label(chart.transitions[transitionId] as ChartTransition))
-        return unreached?.transitions.has(transitionId) ? texts.unreachedTransition(label) : label
-      })
-      return texts.exit(titleOf(target), labels.join(', '))
+  const arrows = layout.edges.filter((edge) => sourceBoxId(edge) === id)
+  const exits = (loop ? [...arrows, { target: state.path, ids: loop.ids }] : arrows).map(({ target, ids }) => {
+    const labels = ids.map((transitionId) => {
+      const label = formatLabel(labeller.label(chart.transitions[transitionId] as ChartTransition))
+      return unreached?.transitions.has(transitionId) ? texts.unreachedTransition(label) : label
     })
+    return texts.exit(titleOf(target), labels.join(', '))
+  })
   if (isAnyState) return texts.describeState(labeller.anyState, [], exits)
   // If the parent state has an "any state" box, that box's transitions also apply to this state.
   const hasAnyStateSibling = layout.boxes.some((box) => box.isAnyState && box.state.path === (state.parent ?? ''))

@@ -30,20 +30,18 @@ export interface GroupedTransitions {
   readonly edges: readonly Edge[]
   /** Ids of the self-transitions, by state path. */
   readonly loops: ReadonlyMap<string, readonly number[]>
-  /** Ids of the transitions without a target, by state path. */
-  readonly internal: ReadonlyMap<string, readonly number[]>
+  /** Ids of the transitions without a target. */
+  readonly internal: readonly number[]
 }
 
 export function groupTransitions({ transitions }: Statechart): GroupedTransitions {
   const edges = new Map<string, { source: string; target: string; ids: number[] }>()
   const loops = new Map<string, number[]>()
-  const internal = new Map<string, number[]>()
-  const append = (lists: Map<string, number[]>, path: string, id: number) =>
-    lists.set(path, [...(lists.get(path) ?? []), id])
+  const internal: number[] = []
   for (const { id, source, targets } of transitions) {
-    if (targets.length === 0) append(internal, source, id)
+    if (targets.length === 0) internal.push(id)
     for (const target of targets) {
-      if (target === source) append(loops, source, id)
+      if (target === source) loops.set(source, [...(loops.get(source) ?? []), id])
       else {
         const key = `${source} → ${target}`
         const existing = edges.get(key)

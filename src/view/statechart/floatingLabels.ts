@@ -3,29 +3,25 @@
 import { pairs } from 'd3-array'
 import { shortenToFit } from '../../drawing/canvas/textWidth.ts'
 import type { ChartTransition, Statechart } from '../../sim/machine/statechart.ts'
-import type { Point } from '../geometry/boxes.ts'
-import { ICON_WIDTH, type LabelLine, type Labeller, labelSizeOf, type TransitionLabel } from './boxContent.ts'
-import { type ChartLayout, type PlacedEdge, type Rect, sourceBoxId } from './chartLayout.ts'
+import { overlaps, type Point } from '../geometry/boxes.ts'
+import { type ArrowLabel, countWidthOf, createArrowLabel } from './arrowLabel.ts'
+import { ICON_WIDTH, type Labeller, type TransitionLabel } from './boxContent.ts'
+import { type ChartLayout, nameAreaOf, type PlacedEdge, sourceBoxId } from './chartLayout.ts'
 import { textWidth } from './measureText.ts'
 
-export interface FloatingLabel extends Rect {
+export interface FloatingLabel extends Point, ArrowLabel {
   readonly edge: PlacedEdge
-  readonly lines: readonly LabelLine[]
-  /** A count of the transitions that are not shown, such as "+2", or ''. */
-  readonly overflowText: string
 }
 
 /** An edge that should be labelled. */
 interface LabelRequest {
   readonly edge: PlacedEdge
   readonly labels: readonly TransitionLabel[]
-  /** Draw the label even if it covers something. */
-  readonly required: boolean
 }
 
 /**
  * Returns the edges that leave the `inspected` (hovered, focused or selected) box, followed by the highlighted edges.
- * The latter are marked `required` if no box is inspected. Edges that already have a label in the layout are skipped.
+ * Edges that already have a label in the layout are skipped.
  */
 export function chooseEdgesToLabel(
   layout: ChartLayout,
@@ -35,18 +31,15 @@ export function chooseEdgesToLabel(
   inspected: string | null,
 ): LabelRequest[] {
   const edges = layout.edges.filter(({ label }) => label === null)
-  const createRequest = (edge: PlacedEdge, ids: readonly number[], required: boolean): LabelRequest => {
-    return { edge, labels: ids.map((id) => labeller.label(transitions[id] as ChartTransition)), required }
+  const createRequest = (edge: PlacedEdge, ids: readonly number[]): LabelRequest => {
+    return { edge, labels: ids.map((id) => labeller.label(transitions[id] as ChartTransition)) }
   }
+  const firedOf = ({ ids }: PlacedEdge) => ids.filter((id) => highlighted.has(id))
   const outgoing = edges.filter((edge) => sourceBoxId(edge) === inspected)
+  const fired = edges.filter((edge) => firedOf(edge).length > 0 && !outgoing.includes(edge))
   return [
-    ...outgoing.map((edge) => createRequest(edge, edge.ids, false)),
-    ...edges.flatMap((edge) => {
-      const highlightedIds = edge.ids.filter((id) => highlighted.has(id))
-      return highlightedIds.length === 0 || outgoing.includes(edge)
-        ? []
-        : [createRequest(edge, highlightedIds, inspected === null)]
-    }),
+    ...outgoing.map((edge) => createRequest(edge, [...new Set([...firedOf(edge), ...edge.ids])])),
+    ...fired.map((edge) => createRequest(edge, firedOf(edge))),
   ]
 }
 
@@ -56,60 +49,52 @@ export interface HorizontalBounds {
   readonly right: number
 }
 
-const OVERFLOW_GAP = 8
 const SIDE_MARGIN = 3
 /** Horizontal offsets of a label from its edge, as fractions of the label's width, best first. */
 const LABEL_OFFSET_FRACTIONS = [0, -0.22, 0.22, -0.44, 0.44]
 /** A guard truncated to less than this would be unreadable, so it is omitted. */
 const MIN_GUARD_WIDTH = 50
 
-/** Places the labels in order of priority. A label with no free position is skipped, unless it is required. */
+/** Places the labels in order of priority. A label with no free position is skipped. */
 export function placeFloatingLabels(
   layout: ChartLayout,
   requests: readonly LabelRequest[],
   bounds: HorizontalBounds,
-  formatOverflow: (count: number) => string,
 ): FloatingLabel[] {
   const floatingLabels: FloatingLabel[] = []
-  const boxes = layout.boxes.filter(({ isCompound }) => !isCompound)
-  for (const { edge, labels, required } of requests) {
-    const { lines, omitted } = fitOnOneLine(labels, bounds.right - bounds.left - 2 * SIDE_MARGIN)
-    const overflowText = omitted > 0 ? formatOverflow(omitted) : ''
-    const block = labelSizeOf(lines)
-    const width = block.width + (overflowText === '' ? 0 : textWidth(overflowText) + OVERFLOW_GAP)
+  // Of a compound state, only the name must stay visible.
+  const boxes = layout.boxes.map((box) => (box.isCompound ? nameAreaOf(box, layout.edges) : box))
+  for (const { edge, labels } of requests) {
+    const label = fitOnOneLine(labels, bounds.right - bounds.left - 2 * SIDE_MARGIN)
+    const { width, height } = label
     const candidates = anchorsAlong(edge.points).flatMap(({ x, y }) =>
       LABEL_OFFSET_FRACTIONS.map((shift) => ({
         x: Math.min(Math.max(x - width * (0.5 + shift), bounds.left + SIDE_MARGIN), bounds.right - width - SIDE_MARGIN),
-        y: y - block.height / 2,
+        y: y - height / 2,
         width,
-        height: block.height,
+        height,
       })),
     )
-    const freeRect = candidates.find(
-      (candidate) => ![...boxes, ...floatingLabels].some((other) => overlap(candidate, other)),
+    const position = candidates.find(
+      (candidate) => ![...boxes, ...floatingLabels].some((other) => overlaps(candidate, other)),
     )
-    const position = freeRect ?? (required ? candidates[0] : undefined)
-    if (position) floatingLabels.push({ edge, lines, overflowText, ...position })
+    if (position) floatingLabels.push({ edge, ...label, ...position })
   }
   return floatingLabels
 }
 
-function overlap(a: Rect, b: Rect): boolean {
-  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
-}
-
-/** Truncates the first label to fit on one line, and returns the number of other labels, which are omitted. */
-function fitOnOneLine(labels: readonly TransitionLabel[], width: number) {
+/** Truncates the first label to fit on one line, and counts the others. */
+function fitOnOneLine(labels: readonly TransitionLabel[], width: number): ArrowLabel {
   const [label] = labels as [TransitionLabel]
   const omitted = labels.length - 1
-  const maxWidth = width - ICON_WIDTH - 8 - (omitted > 0 ? textWidth('+99') + OVERFLOW_GAP : 0)
+  const maxWidth = width - ICON_WIDTH - 8 - countWidthOf(omitted)
   const trigger = shortenToFit(label.trigger, (text) => textWidth(text) <= maxWidth)
   const remainingWidth = maxWidth - textWidth(`${trigger} `)
   const guard =
     trigger === label.trigger && remainingWidth > MIN_GUARD_WIDTH
       ? shortenToFit(label.guard, (text) => textWidth(text) <= remainingWidth)
       : ''
-  return { lines: [{ label, trigger, guard }], omitted }
+  return createArrowLabel([{ label, trigger, guard }], omitted)
 }
 
 /** Returns candidate label positions along an edge, starting with those nearest to its middle. */

@@ -3,7 +3,6 @@
 // the points where edges cross the state's border.
 import { Graph, layout } from '@dagrejs/dagre'
 import type { Point, Size } from '../geometry/boxes.ts'
-import type { Detail } from './boxContent.ts'
 import { ANY_STATE, BORDER, type EdgeSegment, type Endpoint } from './edges.ts'
 
 export type Side = 'top' | 'bottom'
@@ -36,13 +35,11 @@ export interface LevelInput {
   readonly initial: readonly Endpoint[]
   /** Distance from the contents to the top and bottom border. */
   readonly padding: { readonly top: number; readonly bottom: number }
-  readonly detail: Detail
+  readonly spacing: Spacing
 }
 
-const SPACING = {
-  small: { nodesep: 14, edgesep: 16, ranksep: 36 },
-  full: { nodesep: 30, edgesep: 26, ranksep: 68 },
-}
+/** The gaps between states, between edges and between rows, under dagre's names. */
+export type Spacing = Readonly<Record<'nodesep' | 'edgesep' | 'ranksep', number>>
 
 interface DagreNode extends Point, Size {
   readonly rank: number
@@ -113,7 +110,7 @@ function orderChildren({ children, segments, initial }: LevelInput): ReadonlyMap
   return order
 }
 
-function crossesBorder({ from, to }: EdgeSegment): boolean {
+export function crossesBorder({ from, to }: EdgeSegment): boolean {
   return from === BORDER || to === BORDER
 }
 
@@ -141,12 +138,12 @@ function toDagreEdge(
 // Builds the graph and lays it out. `ranks` is null on the first pass. On the second it holds the children's ranks
 // (dagre's row numbers), which are used to push the ports above or below all children.
 function runDagre(
-  { children, segments, labelSize, stacked, detail }: LevelInput,
+  { children, segments, labelSize, stacked, spacing }: LevelInput,
   dagreEdges: readonly DagreEdge[],
   ranks: ReadonlyMap<Endpoint, number> | null,
 ): Graph {
   const graph = new Graph({ multigraph: true })
-  graph.setGraph({ rankdir: 'TB', ...SPACING[detail] })
+  graph.setGraph({ rankdir: 'TB', ...spacing })
   const top = Math.min(...(ranks?.values() ?? []))
   const bottom = Math.max(...(ranks?.values() ?? []))
   for (const [id, { width, height }] of children) graph.setNode(id, { width, height })

@@ -11,7 +11,6 @@ export interface StatechartTexts {
   readonly done: string
   readonly wildcard: string
   readonly history: string
-  readonly more: (count: number) => string
   /** Builds a state's accessible name from its title, attributes such as "current state", and outgoing transitions. */
   readonly describeState: (title: string, attributes: readonly string[], exits: readonly string[]) => string
   readonly current: string
@@ -35,7 +34,6 @@ export const statechartTexts: Readonly<Record<'en' | 'fr', StatechartTexts>> = {
     done: 'on completion',
     wildcard: 'any other event',
     history: 'history state',
-    more: (count) => `+${count}`,
     describeState: (title, attributes, exits) =>
       `${[title, ...attributes].join(', ')}. ${exits.length === 0 ? 'No outgoing transitions.' : `Transitions to ${exits.join('; ')}.`}`,
     current: 'current state',
@@ -63,7 +61,6 @@ export const statechartTexts: Readonly<Record<'en' | 'fr', StatechartTexts>> = {
     done: 'à la fin',
     wildcard: 'tout autre événement',
     history: 'état historique',
-    more: (count) => `+${count}`,
     describeState: (title, attributes, exits) =>
       `${[title, ...attributes].join(', ')}. ${exits.length === 0 ? 'Aucune transition sortante.' : `Transitions vers ${exits.join('\u202f; ')}.`}`,
     current: 'état courant',

@@ -15,7 +15,7 @@ const statechartOf = ({ inspector, labels, nodeName }: Lab, node: string) =>
 
 async function inspect(lab: Lab, node: string): Promise<void> {
   await lab.node(node).press('Enter')
-  await expect(lab.inspector.getByRole('heading', { name: lab.nodeName(node), exact: true })).toBeVisible()
+  await expect(lab.inspector.getByRole('heading', { name: lab.nodeName(node), exact: true, level: 3 })).toBeVisible()
 }
 
 test('a statechart shows the current state, the last transition and its trigger at the playhead', async ({ page }) => {
@@ -23,7 +23,6 @@ test('a statechart shows the current state, the last transition and its trigger 
   const { inspector, playhead, playback, labels } = lab
   await lab.open(RAFT)
   await inspect(lab, 'n4')
-  await lab.showStatechart()
   const chart = statechartOf(lab, 'n4')
   const current = chart.getByRole('button', { name: /current state/ })
 
@@ -36,7 +35,8 @@ test('a statechart shows the current state, the last transition and its trigger 
   await expect(current).toHaveAccessibleName(/^leader/)
   await playback.getByRole('button', { name: labels.playback.stepBack }).click()
   await expect(current).toHaveAccessibleName(/^candidate/)
-  await expect(chart).toContainText('follower → candidate')
+  // It won at its second attempt.
+  await expect(chart).toContainText('candidate → candidate')
   await expect(chart).toContainText('timer electionTimeout fired')
 
   await lab.seek(0.05)
@@ -90,7 +90,6 @@ test('a statechart can be navigated by keyboard and read as a table @exhaustive'
   const lab = labOf(page)
   await lab.open(RAFT)
   await inspect(lab, 'n4')
-  await lab.showStatechart()
   const chart = statechartOf(lab, 'n4')
   const playhead = await lab.playhead.inputValue()
 
@@ -103,7 +102,7 @@ test('a statechart can be navigated by keyboard and read as a table @exhaustive'
   await expect(candidate).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(candidate).toHaveAttribute('aria-pressed', 'true')
-  await expect(chart.getByRole('table').getByRole('row')).toHaveCount(1 + 1 + 6)
+  await expect(chart.getByRole('rowgroup').nth(1).getByRole('row')).toHaveCount(1 + 6)
   await page.keyboard.press('ArrowDown')
   await expect(leader).toBeFocused()
   await page.keyboard.press('ArrowUp')
@@ -130,7 +129,6 @@ for (const language of sample(['fr', 'en'] as const)) {
       const { labels, dialog } = lab
       await lab.open(BREAKER)
       await inspect(lab, 'breaker')
-      await lab.showStatechart()
       const enlarge = statechartOf(lab, 'breaker').getByRole('button', { name: detailTexts[labels.language].enlarge })
       await enlarge.press('Enter')
       await expect(dialog).toHaveAccessibleName(detailTexts[labels.language].statechart(lab.nodeName('breaker')))
@@ -234,7 +232,6 @@ test.describe('on a phone (390 × 844)', () => {
     await lab.node('breaker').tap()
     await page.getByRole('menuitem', { name: 'More…' }).tap()
     await page.getByRole('menuitem', { name: /^Inspect/ }).tap()
-    await lab.showStatechart()
     const chart = dialog.getByRole('figure', { name: detailTexts[labels.language].statechart(lab.nodeName('breaker')) })
     await expect(chart.getByRole('button', { name: /^open, current state/ })).toBeVisible()
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)

@@ -96,7 +96,6 @@ test('the inspector opens at full height with a selection, and closes with it', 
   await lab.node('n2', 'leader').press('Enter')
   await expect(lab.inspector.getByRole('heading', { name: 'n2', exact: true })).toBeVisible()
   await expect(lab.inspector.getByRole('button', { name: lab.labels.actions.crash })).toHaveText('Crash')
-  await lab.showStatechart()
   await expect(lab.inspector.getByRole('button', { name: /^leader, current state/ })).toBeInViewport({ ratio: 0.99 })
   const box = await boxOf(lab.inspector)
   expect(box.y + box.height).toBe(page.viewportSize()?.height)

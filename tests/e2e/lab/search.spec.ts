@@ -42,7 +42,6 @@ test('a search can be stopped, finds a counterexample once the safeguard is off,
   await expect(page).toHaveURL(/votesOnDisk/)
 
   await lab.node('n1').press('Enter')
-  await lab.showStatechart()
   await lab.inspector.getByText('Coverage').click()
   await lab.inspector.getByRole('radio', { name: 'Search' }).check()
   await expect(lab.inspector).toContainText(/[1-9]\d* of \d+ transitions These were reached by the searches/)

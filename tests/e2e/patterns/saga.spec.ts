@@ -39,7 +39,6 @@ test('a failed stock release waits for an operator, who resolves it @exhaustive'
   await lab.open(`${RUN}&${toQuery('fail 100% at stock from 1100ms to 2500ms')}&at=2600ms`)
   await expect(sagaRow(2)).toHaveText(/stuck\s*committed\s*stuck\s*compensated\s*rejected/)
   await lab.node('orchestrator', 'saga stuck').click()
-  await lab.showStatechart()
   await expect(lab.inspector.getByRole('figure', { name: 'Saga #2' }).locator('[aria-current]').first()).toContainText(
     'stuck',
   )

@@ -1,6 +1,5 @@
 // Saving and opening run files, and restoring a run after the tab was closed.
 import { readFile } from 'node:fs/promises'
-import { detailTexts } from '../../../src/app/lab/inspector/detailTexts.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 
@@ -125,7 +124,7 @@ test('a UTF-16 run file with comments opens, and its notes are shown as plain te
   await expect(notes.getByRole('listitem')).toHaveText([/<b>Regardez<\/b>/])
   await expect(page.getByRole('main').getByText('Pour le cours 3')).toBeVisible()
   await notes
-    .getByRole('button', { name: detailTexts[lab.labels.language].goTo('Qui est élu ? <b>Regardez</b>', 2_000_000) })
+    .getByRole('button', { name: lab.labels.playback.goTo('Qui est élu ? <b>Regardez</b>', 2_000_000) })
     .click()
   await expect(lab.playback.getByRole('timer')).toHaveText(/^2\.000/)
 })

@@ -194,6 +194,7 @@ export function labOf(page: Page, language: Language = 'en') {
       await expect(page.getByRole('textbox', { name: labels.parameters.seed })).toBeVisible()
     },
 
+    /** Unfolds a derived statechart. A hand-written one starts unfolded. */
     async showStatechart(): Promise<void> {
       await inspector.or(dialog).getByText(detailTexts[language].heading, { exact: true }).click()
     },

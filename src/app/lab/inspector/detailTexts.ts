@@ -21,6 +21,8 @@ const en = {
   ignores: 'ignored',
   lastTaken: 'last transition taken',
   lastTransition: 'Last transition',
+  previousTransition: 'Previous transition',
+  nextTransition: 'Next transition',
   change: (before: string, after: string) => `${before} → ${after}`,
   started: 'on start-up',
   after: (timer: string) => `timer ${timer} fired`,
@@ -65,7 +67,6 @@ const en = {
   causeStart: 'Sender start-up',
   duplicateOf: 'Duplicate of',
   effects: 'Effects',
-  goTo: (subject: string, t: number) => `${subject}, at ${enFormat.clock(t)}`,
 }
 
 export type DetailTexts = typeof en
@@ -87,6 +88,8 @@ const fr: DetailTexts = {
   ignores: 'ignoré',
   lastTaken: 'dernière transition franchie',
   lastTransition: 'Dernière transition',
+  previousTransition: 'Transition précédente',
+  nextTransition: 'Transition suivante',
   change: (before, after) => `${before} → ${after}`,
   started: 'au démarrage',
   after: (timer) => `expiration du temporisateur ${timer}`,
@@ -131,7 +134,6 @@ const fr: DetailTexts = {
   causeStart: 'Démarrage de l’émetteur',
   duplicateOf: 'Doublon de',
   effects: 'Effets',
-  goTo: (subject, t) => `${subject}, à ${frFormat.clock(t)}`,
 }
 
 export const detailTexts = { en, fr }

@@ -1,9 +1,9 @@
 // Lists the run's timed notes, each with a button that seeks to it. Notes without a time are shown by `TaskNotes`.
 import type { Run } from '../../../sim/run.ts'
+import { TimeButton } from '../../display/playback/TimeButton.tsx'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { openNote } from '../../ui/state/uiStore.ts'
-import { TimeButton } from '../inspector/TimeButton.tsx'
 import css from './Notes.module.css'
 
 export function NoteList({ notes = [] }: Pick<Run, 'notes'>) {

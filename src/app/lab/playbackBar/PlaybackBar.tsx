@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react'
 import { usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
-import { Icon } from '../../../view/icons.tsx'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { Clock } from './Clock.tsx'
+import { PlayButton } from './PlayButton.tsx'
 import css from './PlaybackBar.module.css'
 import { ShortcutButton } from './ShortcutButton.tsx'
 import { SpeedMenu } from './SpeedMenu.tsx'
@@ -17,8 +17,7 @@ interface Props {
 
 export function PlaybackBar({ isFolded = false, children }: Props) {
   const texts = useMessages().playback
-  const { stepEvent, toggle } = usePlayback.getState()
-  const playing = usePlayback((playback) => playback.playing)
+  const { stepEvent } = usePlayback.getState()
   // True while the run or its twin is being simulated. `twinFrontier` is infinite if there is no twin to wait for.
   const isSimulating = useSession(
     ({ done, status, twinFrontier }) =>
@@ -28,16 +27,7 @@ export function PlaybackBar({ isFolded = false, children }: Props) {
     <section className={css.bar} aria-label={texts.label} data-folded={isFolded}>
       <div className={css.transport}>
         <ShortcutButton icon="stepBack" title={texts.stepBack} shortcut="←" onClick={() => stepEvent(-1)} />
-        <button
-          type="button"
-          className={css.play}
-          aria-label={playing ? texts.pause : texts.play}
-          title={playing ? texts.pause : texts.play}
-          aria-keyshortcuts="Space"
-          onClick={toggle}
-        >
-          <Icon name={playing ? 'pause' : 'play'} size={20} />
-        </button>
+        <PlayButton />
         <ShortcutButton icon="stepForward" title={texts.stepForward} shortcut="→" onClick={() => stepEvent(1)} />
       </div>
       <div className={css.time}>

@@ -7,13 +7,15 @@ interface Props {
   readonly title: string
   readonly shortcut: string
   readonly disabled?: boolean
+  /** Unlike `disabled`, this lets the button keep the focus. */
+  readonly 'aria-disabled'?: boolean
   onClick(): void
 }
 
 const ARIA_KEYS: Readonly<Record<string, string>> = { '←': 'ArrowLeft', '→': 'ArrowRight' }
 
 /** An icon button whose tooltip gives its keyboard shortcut. */
-export function ShortcutButton({ icon, title, shortcut, disabled = false, onClick }: Props) {
+export function ShortcutButton({ icon, title, shortcut, onClick, ...state }: Props) {
   const m = useMessages()
   return (
     <IconButton
@@ -22,7 +24,7 @@ export function ShortcutButton({ icon, title, shortcut, disabled = false, onClic
       aria-label={title}
       title={m.playback.withShortcut(title, shortcut)}
       aria-keyshortcuts={ARIA_KEYS[shortcut] ?? shortcut}
-      disabled={disabled}
+      {...state}
       onClick={() => onClick()}
     />
   )

@@ -10,8 +10,8 @@ interface Props {
   readonly title: string
   /** Replaces the visible title, for example with a search field. Screen readers still announce `title`. */
   readonly header?: ReactNode
-  /** Use `narrow` for little content and `full` for a diagram. */
-  readonly width?: 'narrow' | 'medium' | 'wide' | 'full'
+  /** Use `narrow` for little content and `full` for a diagram. With `window`, the content fills the whole window. */
+  readonly width?: 'narrow' | 'medium' | 'wide' | 'full' | 'window'
   /** Keeps the stage visible on small screens, for dialogs whose changes appear there. */
   readonly showsStage?: boolean
   readonly children: ReactNode

@@ -19,7 +19,9 @@ export interface PanelChoices {
   readonly dockView: DockView
   /** Whether the main views have buttons beside the list of all views. */
   readonly viewsOpen: boolean
-  /** Whether the inspector shows a node's statechart. */
+  /** Whether the inspector shows a statechart that was written by hand. */
+  readonly writtenChartOpen: boolean
+  /** Whether it shows the other statecharts, which are derived or have a single state. */
   readonly statechartOpen: boolean
 }
 
@@ -31,6 +33,7 @@ export const DEFAULT_PANELS: PanelChoices = {
   timelineOpen: false,
   dockView: 'lanes',
   viewsOpen: false,
+  writtenChartOpen: true,
   statechartOpen: false,
 }
 
@@ -48,6 +51,7 @@ export function parsePanelChoices(stored: Fields): PanelChoices {
     timelineOpen: readFlag('timelineOpen'),
     dockView: stored.dockView === 'charts' ? 'charts' : 'lanes',
     viewsOpen: readFlag('viewsOpen'),
+    writtenChartOpen: readFlag('writtenChartOpen'),
     statechartOpen: readFlag('statechartOpen'),
   }
 }

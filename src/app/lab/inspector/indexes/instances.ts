@@ -1,13 +1,11 @@
 // An index of the statechart instances that a node runs, such as the sagas of an orchestrator.
 import type { Instances } from '../../../../pattern-api/role.ts'
 import { countBefore, createIncrementalReader } from '../../../../sim/replay/incrementalReader.ts'
+import type { StateChange } from './stateChanges.ts'
 
-export interface InstanceChange {
+export interface InstanceChange extends StateChange {
   readonly instance: number
-  readonly previous: string | null
   readonly state: string
-  /** The id of the trace event that caused the change. */
-  readonly cause: number | undefined
 }
 
 interface InstanceIndex {
@@ -36,7 +34,7 @@ export function indexInstances(node: string, { statesIn }: Pick<Instances, 'stat
         states.set(instance, state)
         const others = (recent.at(-1) ?? []).filter((change) => change.instance !== instance)
         ids.push(id)
-        recent.push([{ instance, previous, state, cause: event.cause }, ...others].slice(0, MAX_RECENT))
+        recent.push([{ instance, previous, state, t: event.t, cause: event.cause }, ...others].slice(0, MAX_RECENT))
       }
     },
   )
@@ -45,4 +43,11 @@ export function indexInstances(node: string, { statesIn }: Pick<Instances, 'stat
 /** Returns the most recently changed instances within the first `eventCount` trace events, newest first. */
 export function recentInstances({ ids, recent }: InstanceIndex, eventCount: number): readonly InstanceChange[] {
   return recent[countBefore(ids, eventCount) - 1] ?? []
+}
+
+/** Returns the times (µs) at which an instance changes state, or at which any does if none is given. */
+export function changeTimesOf({ recent }: InstanceIndex, instance?: number): number[] {
+  return recent.flatMap(([change]) =>
+    change && (instance === undefined || change.instance === instance) ? change.t : [],
+  )
 }

@@ -5,12 +5,12 @@ import { recording } from '../../../../session/store.ts'
 import type { Topology } from '../../../../sim/model.ts'
 import { isSending, type MessageDuplicated, type MessageSent, type TraceEvent } from '../../../../sim/trace.ts'
 import { describeEvent } from '../../../display/narration/describeEvent.ts'
+import { TimeButton } from '../../../display/playback/TimeButton.tsx'
 import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'
 import css from '../Inspector.module.css'
 import { effectsOf, indexEffects } from '../indexes/effects.ts'
 import { useTraceIndex } from '../indexes/useTraceIndex.ts'
-import { TimeButton } from '../TimeButton.tsx'
 import { MessageList } from './MessageList.tsx'
 
 interface Props {

@@ -2,8 +2,9 @@
 // clock. For a client it also lists the operations.
 
 import type { ReactNode } from 'react'
+import type { Role } from '../../../../pattern-api/role.ts'
 import { expandAllHosts } from '../../../../sim/interventions/hosts.ts'
-import { hasStatechart } from '../../../../sim/machine/statechart.ts'
+import { hasStatechart, statechartOf } from '../../../../sim/machine/statechart.ts'
 import type { NodeSpec } from '../../../../sim/model.ts'
 import { useFrame } from '../../../display/playback/useFrame.ts'
 import { useMessages, useText, useTexts } from '../../../ui/i18n/messages.ts'
@@ -53,12 +54,12 @@ export function NodeInspector({ pattern, run, topology, spec, children }: Props)
       <ActiveFaults run={run} t={t} target={{ kind: 'node', id: spec.id }} />
       {children}
       {(role.instances || hasStatechart(role.machine)) && (
-        <StatechartFold>
+        <StatechartFold choice={hasWrittenChart(role) ? 'writtenChartOpen' : 'statechartOpen'}>
           {role.instances && (
             <InstanceSection
               pattern={pattern}
-              node={spec.id}
-              actions={role.actions}
+              spec={spec}
+              role={role}
               instances={role.instances}
               eventCount={snapshot.index}
             />
@@ -86,14 +87,28 @@ export function NodeInspector({ pattern, run, topology, spec, children }: Props)
   )
 }
 
-function StatechartFold({ children }: { readonly children: ReactNode }) {
+/** True if the role's author wrote transitions between states, as opposed to those that are derived from its data. */
+function hasWrittenChart({ machine, instances }: Role): boolean {
+  const shown = instances?.machine ?? machine
+  return (
+    hasStatechart(shown) &&
+    statechartOf(shown).transitions.some(({ derived, targets }) => !derived && targets.length > 0)
+  )
+}
+
+interface FoldProps {
+  readonly choice: 'writtenChartOpen' | 'statechartOpen'
+  readonly children: ReactNode
+}
+
+function StatechartFold({ choice, children }: FoldProps) {
   const details = useTexts(detailTexts)
-  const isOpen = useUiStore((ui) => ui.statechartOpen)
+  const isOpen = useUiStore((ui) => ui[choice])
   return (
     <details
       className={css.more}
       open={isOpen}
-      onToggle={({ currentTarget: { open } }) => open !== isOpen && choosePanels({ statechartOpen: open })}
+      onToggle={({ currentTarget: { open } }) => open !== isOpen && choosePanels({ [choice]: open })}
     >
       <summary>{details.heading}</summary>
       {isOpen && children}

@@ -2,43 +2,47 @@
 // instance that changed last, unless the user picks another recent one.
 import { useMemo, useState } from 'react'
 import type { Instances, Role } from '../../../../pattern-api/role.ts'
-import { recording } from '../../../../session/store.ts'
-import { activeStates, inferTransitions, stimulusOf } from '../../../../sim/machine/inferTransitions.ts'
+import { activeStates } from '../../../../sim/machine/inferTransitions.ts'
 import { statechartOf } from '../../../../sim/machine/statechart.ts'
+import type { NodeSpec } from '../../../../sim/model.ts'
 import { createLabeller } from '../../../../view/statechart/labeller.ts'
 import { Segmented } from '../../../ui/components/Segmented.tsx'
 import { useMessages } from '../../../ui/i18n/messages.ts'
-import { indexInstances, recentInstances } from '../indexes/instances.ts'
+import { changeTimesOf, indexInstances, recentInstances } from '../indexes/instances.ts'
 import { useTraceIndex } from '../indexes/useTraceIndex.ts'
 import type { InspectorProps } from '../props.ts'
+import { LastTransition } from './LastTransition.tsx'
+import css from './Statechart.module.css'
 import { StatechartFigure } from './StatechartFigure.tsx'
+import { useLastTransition } from './useLastTransition.ts'
 
 interface Props extends Pick<InspectorProps, 'pattern'> {
-  readonly node: string
-  readonly actions: Role['actions']
+  readonly spec: NodeSpec
+  readonly role: Role
   readonly instances: Instances
   /** The number of trace events up to the playhead. */
   readonly eventCount: number
 }
 
-export function InstanceSection({ pattern: { messages }, node, actions, instances, eventCount }: Props) {
+export function InstanceSection({ pattern, spec, role, instances, eventCount }: Props) {
   const { language } = useMessages()
   const [picked, pick] = useState<string | null>(null)
   const chart = statechartOf(instances.machine)
   const labeller = useMemo(
-    () => createLabeller({ stateStyles: instances.states, messages, actions: actions ?? {} }, language),
-    [instances, messages, actions, language],
+    () =>
+      createLabeller(
+        { stateStyles: instances.states, messages: pattern.messages, actions: role.actions ?? {} },
+        language,
+      ),
+    [instances, pattern, role, language],
   )
   const tone = useMemo(() => (state: string) => instances.states[state]?.tone ?? 'neutral', [instances])
-  const updateIndex = useMemo(() => indexInstances(node, instances), [node, instances])
-  const recent = recentInstances(useTraceIndex(updateIndex), eventCount)
-  const shown = recent.find(({ instance }) => String(instance) === picked) ?? recent[0]
-  const { active, highlighted } = useMemo(() => {
-    if (!shown) return { active: new Set<string>(), highlighted: new Set<number>() }
-    const stimulus = stimulusOf(shown.cause === undefined ? undefined : recording().events.at(shown.cause))
-    const { triggered } = inferTransitions(chart, shown.previous, shown.state, stimulus)
-    return { active: activeStates(chart, shown.state), highlighted: new Set(triggered) }
-  }, [chart, shown])
+  const index = useTraceIndex(useMemo(() => indexInstances(spec.id, instances), [spec.id, instances]))
+  const recent = recentInstances(index, eventCount)
+  const followed = recent.find(({ instance }) => String(instance) === picked)
+  const shown = followed ?? recent[0]
+  const active = useMemo(() => (shown ? activeStates(chart, shown.state) : new Set<string>()), [chart, shown])
+  const last = useLastTransition(chart, shown)
   const title = instances.title[language]
   const name = shown ? `${title} #${shown.instance}` : title
   const choices = recent
@@ -52,11 +56,15 @@ export function InstanceSection({ pattern: { messages }, node, actions, instance
       name={name}
       tone={tone}
       active={active}
-      highlighted={highlighted}
+      highlighted={last.highlighted}
+      stops={changeTimesOf(index, followed?.instance)}
     >
       {shown && choices.length > 1 && (
-        <Segmented label={title} value={String(shown.instance)} choices={choices} onChange={pick} />
+        <div className={css.instances}>
+          <Segmented label={title} value={String(shown.instance)} choices={choices} onChange={pick} />
+        </div>
       )}
+      <LastTransition pattern={pattern} spec={spec} role={role} chart={chart} labeller={labeller} last={last} />
     </StatechartFigure>
   )
 }

@@ -1,6 +1,6 @@
-// The caption below the statechart, which describes the last transition: its source and target, its trigger and its
-// time.
+// Tells a statechart's last transition: the pattern's caption for it, then its source and target, its time and its trigger.
 
+import { nodeCaptionAt } from '../../../../session/playback/playback.ts'
 import { describeInterventionLine } from '../../../../sim/interventions/wording/describe.ts'
 import { describeOperation } from '../../../../sim/interventions/wording/describeOperation.ts'
 import type { Wording } from '../../../../sim/interventions/wording/wording.ts'
@@ -13,11 +13,13 @@ import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { messageInSentence } from '../../../../text/messageNames.ts'
 import { stateStyleOf } from '../../../../view/patternStyles.ts'
 import type { Labeller } from '../../../../view/statechart/boxContent.ts'
+import { formatCaption } from '../../../display/narration/formatCaption.ts'
 import { useWording } from '../../../display/narration/useWording.ts'
+import { TimeButton } from '../../../display/playback/TimeButton.tsx'
+import { useAtPlayhead } from '../../../display/playback/useFrame.ts'
 import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
 import { type DetailTexts, detailTexts } from '../detailTexts.ts'
 import type { InspectorProps } from '../props.ts'
-import { TimeButton } from '../TimeButton.tsx'
 import css from './Statechart.module.css'
 import type { LastTransitionInfo } from './useLastTransition.ts'
 
@@ -34,9 +36,13 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
   const details = useTexts(detailTexts)
   const wording = useWording()
   const { stateChange, cause } = last
+  const caption = useAtPlayhead(() => stateChange && nodeCaptionAt(spec.id, stateChange.t))
   if (!stateChange) return null
-  const stateTitle = (state: string) =>
-    state === 'crashed' ? m.inspector.status.crashed : stateStyleOf(pattern, spec.role, state).title[m.language]
+  const stateTitle = (path: string) => {
+    const state = chart.states.find((candidate) => candidate.path === path)
+    if (state) return labeller.title(state)
+    return path === 'crashed' ? m.inspector.status.crashed : stateStyleOf(pattern, spec.role, path).title[m.language]
+  }
   const targetTitle = stateTitle(stateChange.state ?? 'crashed')
   const change =
     stateChange.previous === null ? targetTitle : details.change(stateTitle(stateChange.previous), targetTitle)
@@ -47,7 +53,8 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
     .filter((part) => part !== '')
     .join(' ')
   return (
-    <figcaption className={css.caption}>
+    <div className={css.caption}>
+      {caption && <p className={css.sentence}>{formatCaption(caption.says, m.language)}</p>}
       <p className={css.transition}>
         <span className={css.change}>
           <span className="visually-hidden">{details.lastTransition}</span> <span>{change}</span>
@@ -55,7 +62,7 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
         <TimeButton t={stateChange.t} description={change} />
       </p>
       <p className={css.explanation}>{stateChange.reason ?? explanation}</p>
-    </figcaption>
+    </div>
   )
 }
 

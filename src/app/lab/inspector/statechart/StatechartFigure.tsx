@@ -1,41 +1,36 @@
 // A small statechart with the table of its transitions, and a button that opens a larger version.
 import { type ReactNode, useMemo, useRef, useState } from 'react'
-import { layOutChart, statePathOfBox } from '../../../../view/statechart/chartLayout.ts'
+import { fitSmallChart } from '../../../../view/statechart/fitChart.ts'
 import { Statechart, type StatechartProps } from '../../../../view/statechart/Statechart.tsx'
 import { statechartTexts } from '../../../../view/statechart/texts.ts'
 import { useSize } from '../../../../view/useSize.ts'
 import { IconButton } from '../../../ui/components/IconButton.tsx'
 import { useTexts } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'
-import { CoveragePanel } from './CoveragePanel.tsx'
 import css from './Statechart.module.css'
 import { StatechartDialog } from './StatechartDialog.tsx'
-import { TransitionTable } from './TransitionTable.tsx'
-import { useCentredState } from './useCentredState.ts'
+import { TransitionDetails } from './TransitionDetails.tsx'
 import type { CoverageView } from './useCoverage.ts'
 
 interface Props extends Pick<StatechartProps, 'chart' | 'labeller' | 'name' | 'tone' | 'active' | 'highlighted'> {
   readonly heading: string
   readonly coverage?: CoverageView
-  /** Shown right below the drawing. */
+  /** The times (µs) of the transitions that the enlarged chart steps to, in order. */
+  readonly stops: readonly number[]
+  /** Shown next to the drawing, at both sizes. */
   readonly children: ReactNode
 }
 
-export function StatechartFigure({ heading, coverage, children, ...props }: Props) {
-  const { chart, labeller, name, highlighted } = props
+export function StatechartFigure({ heading, coverage, stops, children, ...props }: Props) {
+  const { chart, labeller, name } = props
   const details = useTexts(detailTexts)
   const texts = useTexts(statechartTexts)
   const [isEnlarged, setEnlarged] = useState(false)
-  const [selectedState, selectState] = useState<string | null>(null)
+  const [selected, onSelect] = useState<string | null>(null)
   const drawing = useRef<HTMLDivElement>(null)
   const { width } = useSize(drawing)
-  const layout = useMemo(
-    () => (width > 0 ? layOutChart(chart, labeller, 'small', width) : null),
-    [chart, labeller, width],
-  )
-  useCentredState(drawing, props.active, layout)
-  const chartProps = { ...props, texts, unreached: coverage?.unreached }
-  const tableProps = { chart, labeller, coverage, highlighted }
+  const fitted = useMemo(() => (width > 0 ? fitSmallChart(chart, labeller, width) : null), [chart, labeller, width])
+  const chartProps = { ...props, texts, unreached: coverage?.unreached, selected, onSelect }
   return (
     <figure className={css.figure} aria-label={name}>
       <div className={css.top}>
@@ -49,28 +44,15 @@ export function StatechartFigure({ heading, coverage, children, ...props }: Prop
         />
       </div>
       <div ref={drawing} className={css.drawing}>
-        {layout && (
-          <Statechart
-            {...chartProps}
-            layout={layout}
-            availableWidth={width}
-            selected={selectedState}
-            onSelect={selectState}
-          />
-        )}
+        {fitted && <Statechart {...chartProps} {...fitted} availableWidth={width} />}
       </div>
       {children}
-      {selectedState !== null && (
-        <div className={css.selectedState}>
-          <TransitionTable {...tableProps} from={statePathOfBox(selectedState)} />
-        </div>
+      <TransitionDetails {...chartProps} coverage={coverage} />
+      {isEnlarged && (
+        <StatechartDialog {...chartProps} coverage={coverage} stops={stops} onClose={() => setEnlarged(false)}>
+          {children}
+        </StatechartDialog>
       )}
-      {coverage && <CoveragePanel chart={chart} coverage={coverage} />}
-      <details className={css.disclosure}>
-        <summary>{details.transitions(chart.transitions.length)}</summary>
-        <TransitionTable {...tableProps} />
-      </details>
-      {isEnlarged && <StatechartDialog {...chartProps} coverage={coverage} onClose={() => setEnlarged(false)} />}
     </figure>
   )
 }

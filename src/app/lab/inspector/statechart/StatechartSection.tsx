@@ -11,6 +11,8 @@ import { createLabeller } from '../../../../view/statechart/labeller.ts'
 import { useMessages, useText, useTexts } from '../../../ui/i18n/messages.ts'
 import { useNodeNames } from '../../../ui/i18n/useNodeNames.ts'
 import { detailTexts } from '../detailTexts.ts'
+import { indexStateChanges, lastStateChange } from '../indexes/stateChanges.ts'
+import { useTraceIndex } from '../indexes/useTraceIndex.ts'
 import type { InspectorProps } from '../props.ts'
 import { LastTransition } from './LastTransition.tsx'
 import { StatechartFigure } from './StatechartFigure.tsx'
@@ -44,7 +46,8 @@ export function StatechartSection({ pattern, spec, role, machine, node, eventCou
   )
   const active = useMemo(() => activeStates(chart, node.state), [chart, node.state])
   const tone = useMemo(() => (state: string) => role.states[state]?.tone ?? 'neutral', [role])
-  const last = useLastTransition(chart, spec.id, eventCount)
+  const index = useTraceIndex(useMemo(() => indexStateChanges(spec.id, chart), [spec.id, chart]))
+  const last = useLastTransition(chart, lastStateChange(index, eventCount))
   const coverage = useCoverage(pattern.card.id, spec.role, chart, t)
   const name = details.statechart(nameOf(spec.id))
   return (
@@ -57,6 +60,7 @@ export function StatechartSection({ pattern, spec, role, machine, node, eventCou
       tone={tone}
       active={active}
       coverage={coverage}
+      stops={index.changes.map((change) => change.t)}
     >
       <LastTransition pattern={pattern} spec={spec} role={role} chart={chart} labeller={labeller} last={last} />
     </StatechartFigure>

@@ -2,6 +2,7 @@
 import { Fragment } from 'react'
 import type { ChartTransition, Statechart } from '../../../../sim/machine/statechart.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
+import { isAncestor } from '../../../../view/statechart/attachEdges.ts'
 import type { Labeller, TransitionLabel } from '../../../../view/statechart/boxContent.ts'
 import { TriggerIcon } from '../../../../view/statechart/StatechartLabel.tsx'
 import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
@@ -16,7 +17,7 @@ interface Props {
   /** The ids of the transitions that the node may have taken last. */
   readonly highlighted: ReadonlySet<number>
   readonly coverage?: CoverageView | undefined
-  /** If set, the table lists only the outgoing transitions of the state with this path. */
+  /** If set, the table lists only the transitions that apply in the state with this path: its own, then its ancestors'. */
   readonly from?: string
 }
 
@@ -32,6 +33,10 @@ export function TransitionTable({ chart, labeller, highlighted, coverage, from }
     if (targets.length > 0) return m.format.list(targets.map(titleOf))
     return <span className={css.muted}>{ignores ? details.ignores : details.stays}</span>
   }
+  const sources =
+    from === undefined
+      ? chart.states
+      : chart.states.filter(({ path }) => path === from || isAncestor(path, from)).reverse()
   return (
     <table className={css.table}>
       {chart.transitions.some(({ derived }) => derived) && (
@@ -43,9 +48,9 @@ export function TransitionTable({ chart, labeller, highlighted, coverage, from }
           <th scope="col">{details.targetColumn}</th>
         </tr>
       </thead>
-      {chart.states.map(({ path }) => {
+      {sources.map(({ path }) => {
         const outgoing = chart.transitions.filter(({ source }) => source === path)
-        const isShown = from === undefined ? outgoing.length > 0 : from === path
+        const isShown = outgoing.length > 0 || from === path
         return (
           isShown && (
             <tbody key={path}>

@@ -1,15 +1,13 @@
-// Finds the last transition that a node took before the playhead, and its cause.
 import { useMemo } from 'react'
 import { recording } from '../../../../session/store.ts'
 import { type InferredTransitions, inferTransitions, stimulusOf } from '../../../../sim/machine/inferTransitions.ts'
 import type { Statechart } from '../../../../sim/machine/statechart.ts'
 import type { TraceEvent } from '../../../../sim/trace.ts'
-import { indexStateChanges, lastStateChange, type StateChange } from '../indexes/stateChanges.ts'
-import { useTraceIndex } from '../indexes/useTraceIndex.ts'
+import type { StateChange } from '../indexes/stateChanges.ts'
 
 export interface LastTransitionInfo {
-  /** Null before the node has started. */
-  readonly stateChange: StateChange | null
+  /** Undefined before the machine has started. */
+  readonly stateChange: StateChange | undefined
   readonly cause: TraceEvent | undefined
   /** Inferred, because the trace records states but not transitions. Null before the start and after a crash. */
   readonly taken: InferredTransitions | null
@@ -17,10 +15,8 @@ export interface LastTransitionInfo {
   readonly highlighted: ReadonlySet<number>
 }
 
-/** Returns the node's last transition within the first `eventCount` trace events. */
-export function useLastTransition(chart: Statechart, node: string, eventCount: number): LastTransitionInfo {
-  const updateIndex = useMemo(() => indexStateChanges(node, chart), [node, chart])
-  const stateChange = lastStateChange(useTraceIndex(updateIndex), eventCount) ?? null
+/** Returns the transitions that made a machine's last change of state, and their cause. */
+export function useLastTransition(chart: Statechart, stateChange: StateChange | undefined): LastTransitionInfo {
   return useMemo(() => {
     const cause = stateChange?.cause === undefined ? undefined : recording().events.at(stateChange.cause)
     const candidates =

@@ -2,8 +2,7 @@
 
 import { pauseAt } from '../../../session/playback/playback.ts'
 import controls from '../../ui/components/controls.module.css'
-import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
-import { detailTexts } from './detailTexts.ts'
+import { useMessages } from '../../ui/i18n/messages.ts'
 
 interface Props {
   /** The time of the event (µs). */
@@ -14,12 +13,11 @@ interface Props {
 
 export function TimeButton({ t, description }: Props) {
   const m = useMessages()
-  const details = useTexts(detailTexts)
   return (
     <button
       type="button"
       className={controls.link}
-      aria-label={details.goTo(description, t)}
+      aria-label={m.playback.goTo(description, t)}
       onClick={() => pauseAt(t)}
     >
       {m.format.clock(t)}

@@ -1,0 +1,61 @@
+// The playback controls of an enlarged statechart, which step through its own transitions.
+import { useEffect } from 'react'
+import { pauseAt, playhead, usePlayback } from '../../../../session/playback/playback.ts'
+import { recording, useSession } from '../../../../session/store.ts'
+import { useFrame } from '../../../display/playback/useFrame.ts'
+import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
+import { Clock } from '../../playbackBar/Clock.tsx'
+import { PlayButton } from '../../playbackBar/PlayButton.tsx'
+import { ShortcutButton } from '../../playbackBar/ShortcutButton.tsx'
+import { detailTexts } from '../detailTexts.ts'
+import { findStop } from './findStop.ts'
+import css from './StatechartDialog.module.css'
+
+/** A presenter's remote sends the page keys. */
+const STEP_KEYS: Readonly<Record<string, 1 | -1>> = { ArrowLeft: -1, PageUp: -1, ArrowRight: 1, PageDown: 1 }
+
+export function ChartPlayer({ stops }: { readonly stops: readonly number[] }) {
+  const { playback } = useMessages()
+  const details = useTexts(detailTexts)
+  const { t } = useFrame()
+  useEffect(() => {
+    const listener = (event: KeyboardEvent) => handleKey(event, stops)
+    addEventListener('keydown', listener)
+    return () => removeEventListener('keydown', listener)
+  }, [stops])
+  const stepProps = (direction: 1 | -1) => ({
+    'aria-disabled': findStop(stops, t, direction, loadedPart()) === undefined,
+    onClick: () => step(stops, direction),
+  })
+  return (
+    <fieldset className={css.player} aria-label={playback.label}>
+      <ShortcutButton icon="stepBack" title={details.previousTransition} shortcut="←" {...stepProps(-1)} />
+      <PlayButton />
+      <ShortcutButton icon="stepForward" title={details.nextTransition} shortcut="→" {...stepProps(1)} />
+      <Clock />
+    </fieldset>
+  )
+}
+
+/** Returns the events that are in memory, and whether they include the run's last. */
+function loadedPart() {
+  const { events, isBuffered } = recording()
+  const { frontier, run, limit } = useSession.getState()
+  return { events, reachesEnd: (Boolean(limit) || frontier >= (run?.until ?? 0)) && isBuffered(frontier) }
+}
+
+function step(stops: readonly number[], direction: 1 | -1): void {
+  const stop = findStop(stops, playhead(), direction, loadedPart())
+  if (stop !== undefined) pauseAt(stop)
+}
+
+/** Steps or plays, unless the element that has the focus uses that key itself. */
+function handleKey(event: KeyboardEvent, stops: readonly number[]): void {
+  const { key, target, altKey, ctrlKey, metaKey } = event
+  if (event.defaultPrevented || altKey || ctrlKey || metaKey || !(target instanceof Element)) return
+  const direction = STEP_KEYS[key]
+  if (direction && !target.matches('input, [data-scrolls=true]')) step(stops, direction)
+  else if (key === ' ' && !target.matches('input, button, summary')) usePlayback.getState().toggle()
+  else return
+  event.preventDefault()
+}

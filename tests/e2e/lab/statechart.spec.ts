@@ -1,0 +1,93 @@
+// A class sees a whole state machine, and watches it move.
+import type { Page } from '@playwright/test'
+import { detailTexts } from '../../../src/app/lab/inspector/detailTexts.ts'
+import { CHART_FRAME } from '../../tools/chartFrame.ts'
+import { sample } from '../../tools/level.ts'
+import { expect, test } from '../support/fixtures.ts'
+import { type Language, labOf } from '../support/lab.ts'
+
+const ELECTION = '#/leader-election?situation=first-election&at=0s'
+
+async function enlarge(page: Page, hash: string, node: string, language: Language = 'en') {
+  const lab = labOf(page, language)
+  const texts = detailTexts[language]
+  await lab.open(hash)
+  await lab.node(node).press('Enter')
+  await lab.inspector.getByRole('button', { name: texts.enlarge }).first().click()
+  const drawing = lab.dialog.getByRole('region', { name: /^(Statechart|Diagramme|Saga)/ })
+  return {
+    ...lab,
+    drawing,
+    current: drawing.getByRole('button', { name: /current state/ }),
+    previous: lab.dialog.getByRole('button', { name: texts.previousTransition }),
+    next: lab.dialog.getByRole('button', { name: texts.nextTransition }),
+  }
+}
+
+for (const language of sample(['fr', 'en'] as const))
+  test.describe(language, () => {
+    test.use({ locale: language })
+
+    for (const [pattern, node, boxes] of [
+      ['circuit-breaker', 'breaker', 6],
+      ['consensus', 's1', 6],
+      ['two-phase-commit', 'coordinator', 5],
+      ['two-phase-commit', 'p1', 4],
+      ['saga', 'orchestrator', 5],
+    ] as const)
+      test(`${pattern} shows every state of ${node} without scrolling`, async ({ page }) => {
+        const { drawing } = await enlarge(page, `#/${pattern}?until=2s&at=1s`, node, language)
+        const states = drawing.getByRole('button')
+        await expect(states).toHaveCount(boxes)
+        for (const state of await states.all()) await expect(state).toBeInViewport({ ratio: 0.99 })
+        expect(await drawing.boundingBox()).toMatchObject(CHART_FRAME)
+      })
+  })
+
+test('a Raft node steps from follower to leader and back, in the pattern’s words', async ({ page }) => {
+  const { dialog, drawing, current, previous, next } = await enlarge(page, ELECTION, 'n4')
+  await expect(current).toHaveAccessibleName(/^follower/)
+  await expect(previous).toBeDisabled()
+  await next.click()
+  await expect(current).toHaveAccessibleName(/^candidate/)
+  // The opening itself skips this caption.
+  await expect(dialog).toContainText('n4 has not heard from a leader')
+  await page.keyboard.press('PageDown')
+  await expect(current).toHaveAccessibleName(/^leader/)
+  await expect(dialog).toContainText(/n4 wins 3 of 5 votes.*candidate → leader/)
+  await expect(drawing).not.toContainText('AppendEntries')
+  await page.keyboard.press('ArrowRight')
+  await expect(current).toHaveAccessibleName(/^follower/)
+  await expect(drawing).toContainText('AppendEntries')
+  await page.keyboard.press('ArrowLeft')
+  await previous.click()
+  await expect(current).toHaveAccessibleName(/^candidate/)
+  await dialog.getByRole('button', { name: 'Play', exact: true }).click()
+  await expect(current).not.toHaveAccessibleName(/^candidate/)
+})
+
+test('a selected state lists the transitions that are not drawn, with their coverage', async ({ page }) => {
+  const { dialog, drawing, current, playhead } = await enlarge(page, ELECTION, 'n4')
+  await current.press('ArrowRight')
+  await drawing.getByRole('button', { name: /^leader/ }).press('Enter')
+  await dialog.getByText('Coverage', { exact: true }).press('Enter')
+  const table = dialog.getByRole('table')
+  await expect(table.getByRole('rowheader')).toHaveText(['leader', 'any state'])
+  await expect(table).toContainText(/unchanged\s*Not reached/)
+  await expect(playhead).toHaveValue('0')
+  expect(await drawing.boundingBox()).toMatchObject(CHART_FRAME)
+})
+
+test('the steps follow the saga that was picked', async ({ page }) => {
+  const { dialog, current, next } = await enlarge(
+    page,
+    '#/saga?situation=orchestrator-returns&at=440ms',
+    'orchestrator',
+  )
+  for (const name of ['#1', '#2']) await dialog.getByRole('radio', { name }).check()
+  await next.click()
+  await next.click()
+  await expect(dialog).toHaveAccessibleName('Saga #2')
+  await expect(current).toHaveAccessibleName(/^completed/)
+  await expect(next).toBeDisabled()
+})
