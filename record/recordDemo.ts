@@ -62,6 +62,7 @@ const SHOTS: readonly Shot[] = [
 const LESSON_LINK = '#/lesson/circuit-breaker'
 const LAB_LINK =
   '#/leader-election?situation=your-turn&do=crash+n3+at+2s&do=crash+n2+at+5s&do=crash+n1+at+8s&do=restart+n2+at+14s&at=19s&end'
+const ELECTION_LINK = '#/leader-election?situation=first-election&at=186ms'
 const QUESTION_LINK = '#/circuit-breaker?story=when-a-service-fails&step=counting-errors'
 
 const ATTEMPT = 'https://example.edu/#/leader-election?challenge=two-leaders&do='
@@ -174,7 +175,7 @@ export function photographLab(browser: Browser, baseUrl: string): Promise<Buffer
   return photograph(browser, baseUrl + LAB_LINK, (page) => page.getByRole('heading', { name: 'Working' }).waitFor())
 }
 
-/** Returns the guides' screenshots, by file name. The designer's guide has no French page. */
+/** Returns the guides' screenshots, by file name. The guides to learning and to the designer have no French page. */
 export async function photographGuides(browser: Browser, baseUrl: string): Promise<Map<string, Buffer>> {
   const shoot = (link: string, prepare: Preparation, language: Language) =>
     photograph(browser, baseUrl + link, prepare, language)
@@ -183,6 +184,7 @@ export async function photographGuides(browser: Browser, baseUrl: string): Promi
     ['teaching.fr.png', await shoot(QUESTION_LINK, projectQuestion, 'fr')],
     ['homework.png', await shoot('#/marking', markClass, 'en')],
     ['homework.fr.png', await shoot('#/marking', markClass, 'fr')],
+    ['statechart.png', await shoot(ELECTION_LINK, enlargeStatechart, 'en')],
     ['designer.png', await shoot('#/designer', findWeakPoints, 'en')],
   ])
 }
@@ -198,6 +200,12 @@ async function markClass(page: Page, language: Language): Promise<void> {
   await page.locator('input[type=file]').first().setInputFiles(file)
   // This button is enabled once every row has been marked.
   await page.getByRole('button', { name: markingTexts[language].downloadMarks }).click({ trial: true })
+  await page.mouse.move(0, 0)
+}
+
+async function enlargeStatechart(page: Page): Promise<void> {
+  await page.getByRole('button', { name: /^n2, leader/ }).press('Enter')
+  await page.getByRole('button', { name: 'Enlarge the statechart' }).click()
   await page.mouse.move(0, 0)
 }
 
