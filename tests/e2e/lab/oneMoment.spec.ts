@@ -52,7 +52,7 @@ test('the projector tells a partition in a sentence, and a “what if?” ends o
   await page.getByRole('button', { name: /^Server A, / }).press('i')
   await expect(card).toContainText('A network partition separates Server A from the other nodes.')
   await page.keyboard.press('End')
-  await expect(page.getByRole('banner')).toContainText('Your change violates no further claim, and “Durability')
+  await expect(page.getByRole('banner')).toContainText('Server B took over as the leader without x=7')
   await expect(card).toContainText('1 claim violated')
   await expect(card).not.toContainText('Working')
 
@@ -66,15 +66,15 @@ test('the projector tells a partition in a sentence, and a “what if?” ends o
 })
 
 test('a “what if?” waits for the election that outlasts its story, and names the new leader once', async ({ page }) => {
-  await page.goto('./#/consensus?story=how-raft-works&step=two-servers-down')
+  await page.goto('./#/consensus?story=how-raft-works&step=append-entries')
   const { next, showAnswer, whatIf } = labOf(page).labels.walkthrough
   await expect(page.getByRole('button', { name: new RegExp(`^(${next}|${showAnswer})$`) })).toBeVisible()
   await page.keyboard.press('p')
   await page.keyboard.press('w')
   const card = page.getByRole('region', { name: whatIf })
   await expect(card).toBeVisible()
-  await page.getByRole('button', { name: /^s2, / }).press('c')
-  await expect(card).toContainText(/1\.14\d*\ss · s2 crashes/)
+  await page.getByRole('button', { name: /^s1, / }).press('c')
+  await expect(card).toContainText(/0\.719\ss The leader, s1, crashes/)
   await page.keyboard.press('End')
   await expect(page.getByRole('banner')).toContainText(/s\d is the new leader/)
   await expect(card.getByRole('heading', { level: 3 })).toHaveText('Working')

@@ -82,8 +82,9 @@ test('a run that ends stopped claims nothing, and its repair extends it', async 
   await lab.seek(9.9)
   await lab.playback.getByRole('button', { name: lab.labels.playback.play }).click()
   await expect(page.getByRole('main').getByText(texts.endings.stopped, { exact: true })).toBeVisible()
-  await lab.card.getByRole('button', { name: /^Restart n/ }).click()
-  await expect(page).toHaveURL(/restart\+n\d\+at\+10s/)
+  // The smallest repair would restart n1, and leave the user's own crash.
+  await lab.card.getByRole('button', { name: texts.repairEverything }).click()
+  await expect(page).toHaveURL(/restart\+n5\+at\+10s/)
   await expect(lab.level).toHaveText('Working')
 })
 

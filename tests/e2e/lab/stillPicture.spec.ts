@@ -116,7 +116,7 @@ test.describe('on a phone', () => {
   test('a conclusion and a violation leave the picture in place @exhaustive', async ({ page }) => {
     const lab = await visit(page, '#/leader-election?situation=first-election&at=3.45s')
     await page.getByRole('button', { name: /^Play\b/ }).tap()
-    await expect(page.getByRole('main').getByRole('button', { name: 'Your turn' })).toBeInViewport({ ratio: 1 })
+    await expect(page.getByRole('main').getByRole('button', { name: 'Replay' })).toBeInViewport({ ratio: 1 })
     await expect(page.getByRole('button', { name: 'Show me' })).toBeInViewport({ ratio: 1 })
     await lab.expectSamePicture('with the conclusion')
 

@@ -20,9 +20,13 @@ test('says what happened, suggests something to try, replays from the keyboard, 
   await expect(main.locator(':focus')).toHaveCount(1)
   await expect(conclusion).toBeVisible()
 
-  // Playing on removes the caption that the run has left behind. There is no card, so the status takes its place.
   await page.getByRole('button', { name: /^Play\b/ }).click()
   await expect(conclusion).toHaveCount(0)
+  await expect(main.getByText('The run ends with the system degraded.')).toBeVisible()
+  await expect(main.getByRole('button', { name: 'Continue' })).toBeVisible()
+
+  // The run has left its last caption behind. There is no card, so the status takes its place.
+  await labOf(page).seek(5.99)
   await expect(main.locator('p[data-status]')).toHaveText(/\w/)
   await expect(main.getByTitle(/^The product service is the bottleneck/)).toHaveCount(0)
 })
