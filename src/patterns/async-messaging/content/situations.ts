@@ -19,8 +19,8 @@ export const situations: readonly SituationSpec<MessagingSettings>[] = [
       fr: 'La boutique confie chaque commande à une file. La base tombe en panne quelques secondes, mais les clients reçoivent toujours leur confirmation.',
     },
     tryThis: {
-      en: 'Switch to synchronous calls. What do customers see during the outage?',
-      fr: 'Passez aux appels synchrones. Que voient les clients pendant la panne ?',
+      en: 'Switch to the “Synchronous” variant. What do customers see during the outage?',
+      fr: 'Passez à la variante « Synchrone ». Que voient les clients pendant la panne ?',
     },
     showMe: {
       variant: 'synchronous',

@@ -34,8 +34,8 @@ export const situations: readonly SituationSpec<BloomSettings>[] = [
       fr: 'Trois clés sont ajoutées, et chacune met trois bits à 1. Le client cherche ensuite deux clés jamais ajoutées. Le filtre n’en arrête qu’une.',
     },
     tryThis: {
-      en: 'Switch to the blocklist, where the store checks nothing. What happens to “dora” now?',
-      fr: 'Passez à la liste de blocage, où le stockage ne vérifie rien. Qu’arrive-t-il alors à « dora » ?',
+      en: 'Switch to the “Blocklist” variant, where the store checks nothing. What happens to “dora” now?',
+      fr: 'Passez à la variante « Liste de blocage », où le stockage ne vérifie rien. Qu’arrive-t-il alors à « dora » ?',
     },
     showMe: {
       variant: 'spamList',

@@ -34,7 +34,7 @@ export const situations: readonly SituationSpec<ChordSettings>[] = [
       fr: 'Une clé appartient au nœud qui la suit sur l’anneau. Pour trouver ce nœud, une recherche emprunte des raccourcis, dessinés en pointillés.',
     },
     tryThis: {
-      en: 'Switch to successors only. How many hops does a lookup take now?',
+      en: 'Switch to the “Successors only” variant. How many hops does a lookup take now?',
       fr: 'Passez à la variante « Successeurs seuls ». Combien de sauts faut-il alors ?',
     },
     showMe: {

@@ -50,8 +50,8 @@ export const situations: readonly SituationSpec<ConsistencySettings>[] = [
       fr: 'Dans une discussion de groupe, @ann propose une pizza et @ben accepte. La réponse tarde à parvenir à @cleo, et la question à @dan. Quels modèles autorisent ce qu’ils voient ?',
     },
     tryThis: {
-      en: 'Switch to causal consistency. Does Dan still see the reply without the question?',
-      fr: 'Passez à la cohérence causale. Dan voit-il encore la réponse sans la question ?',
+      en: 'Switch to the “Causal” variant. Does Dan still see the reply without the question?',
+      fr: 'Passez à la variante « Causale ». Dan voit-il encore la réponse sans la question ?',
     },
     showMe: {
       variant: 'causal',

@@ -48,8 +48,8 @@ export const situations: readonly SituationSpec<SyncSettings>[] = [
       fr: 'Chaque appareil a sa copie d’une liste de courses. L’ordinateur supprime les oranges pendant que le téléphone est hors ligne. Le serveur garde un tombstone, le marqueur de la suppression, et le remet au téléphone à son retour.',
     },
     tryThis: {
-      en: 'Switch to full sync. The pale items are those that the server already has. How many items are sent now?',
-      fr: 'Passez à la synchronisation complète. Les articles pâles sont ceux que le serveur a déjà. Combien d’articles sont envoyés ?',
+      en: 'Switch to the “Full sync” variant. The pale items are those that the server already has. How many items are sent now?',
+      fr: 'Passez à la variante « Synchronisation complète ». Les articles pâles sont ceux que le serveur a déjà. Combien d’articles sont envoyés ?',
     },
     showMe: {
       variant: 'bidirectional',

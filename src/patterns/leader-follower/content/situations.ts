@@ -78,8 +78,8 @@ export const situations: readonly SituationSpec<ReplicationSettings>[] = [
       fr: 'Le leader acquitte aussitôt chaque écriture, et copie son journal chez les followers toutes les 400 ms. Il plante alors qu’il détient la seule copie de deux écritures.',
     },
     tryThis: {
-      en: 'Switch to synchronous replication. Is an acknowledged write still lost?',
-      fr: 'Passez à la réplication synchrone. Perd-on encore une écriture acquittée ?',
+      en: 'Switch to the “Synchronous” variant. Is an acknowledged write still lost?',
+      fr: 'Passez à la variante « Synchrone ». Perd-on encore une écriture acquittée ?',
     },
     showMe: {
       variant: 'sync',

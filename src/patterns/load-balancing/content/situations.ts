@@ -15,8 +15,8 @@ export const situations: readonly SituationSpec<LoadBalancingSettings>[] = [
       fr: 'Trois serveurs reçoivent les requêtes à tour de rôle. @s3 ralentit, mais reçoit toujours une requête sur trois : sa file s’allonge.',
     },
     tryThis: {
-      en: 'Switch to least connections. Does the queue still grow?',
-      fr: 'Passez à least connections. La file s’allonge-t-elle encore ?',
+      en: 'Switch to the “Least connections” variant. Does the queue still grow?',
+      fr: 'Passez à la variante « Least connections ». La file s’allonge-t-elle encore ?',
     },
     showMe: {
       variant: 'leastConnections',

@@ -14,8 +14,8 @@ export const situations: readonly SituationSpec<GossipSettings>[] = [
       fr: 'Au départ, seul @n1 a la mise à jour. À chaque tour, chaque nœud qui la possède l’envoie à un voisin pris au hasard.',
     },
     tryThis: {
-      en: 'Publish a new update from n30, and crash that node once a neighbour has it. Does the update still spread?',
-      fr: 'Publiez une nouvelle mise à jour depuis n30, et faites-le planter dès qu’un voisin l’a reçue. Se propage-t-elle encore ?',
+      en: 'Select any node and publish an update. Crash that node once a neighbour has the update. Does it still spread?',
+      fr: 'Sélectionnez un nœud, publiez une mise à jour, puis faites-le planter dès qu’un voisin l’a reçue. Se propage-t-elle encore ?',
     },
     showMe: {
       interventions: ['do n30 tell at 13900ms', 'crash n30 at 14900ms'],

@@ -18,8 +18,8 @@ export const situations: readonly SituationSpec<RetrySettings>[] = [
       fr: 'Huit requêtes arrivent ensemble, et le service ne peut en accepter que deux. Les autres attendent toutes le même délai : elles reviennent donc ensemble, et la plupart sont de nouveau rejetées.',
     },
     tryThis: {
-      en: 'Switch to exponential backoff, which adds jitter. How many requests fail now?',
-      fr: 'Passez au backoff exponentiel, qui ajoute du jitter. Combien de requêtes échouent, cette fois ?',
+      en: 'Switch to the “Exponential backoff” variant, which adds jitter. How many requests fail now?',
+      fr: 'Passez à la variante « Backoff exponentiel », qui ajoute du jitter. Combien de requêtes échouent ?',
     },
     showMe: {
       variant: 'exponential',

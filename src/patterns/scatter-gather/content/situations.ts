@@ -13,8 +13,8 @@ export const situations: readonly SituationSpec<ScatterGatherSettings>[] = [
       fr: 'La racine répartit chaque requête entre cinq feuilles, puis rassemble leurs résultats. Ensuite, @w3 ralentit.',
     },
     tryThis: {
-      en: 'Switch to partial results. Does the root still wait for @w3?',
-      fr: 'Passez aux résultats partiels. La racine attend-elle encore @w3 ?',
+      en: 'Switch to the “Partial results” variant. Does the root still wait for @w3?',
+      fr: 'Passez à la variante « Résultats partiels ». La racine attend-elle encore @w3 ?',
     },
     showMe: {
       variant: 'quorum',

@@ -27,8 +27,8 @@ export const situations: readonly SituationSpec<ShardingSettings>[] = [
       fr: 'Quatre shards stockent 50 clés, dessinées par des points. Un cinquième arrive. Il n’a besoin que d’un cinquième des clés, mais la plupart sont déplacées.',
     },
     tryThis: {
-      en: 'Switch to consistent hashing. How many keys move now?',
-      fr: 'Passez au hachage cohérent. Combien de clés sont déplacées, cette fois ?',
+      en: 'Switch to the “Consistent hashing” variant. How many keys move now?',
+      fr: 'Passez à la variante « Hachage cohérent ». Combien de clés sont déplacées, cette fois ?',
     },
     showMe: {
       variant: 'consistentHash',

@@ -17,8 +17,8 @@ export const situations: readonly SituationSpec<TimeoutSettings>[] = [
       fr: 'La banque est lente sur un appel. Le client abandonne au bout de 1 s, mais les serveurs continuent de traiter cet appel, et le suivant reste bloqué derrière lui.',
     },
     tryThis: {
-      en: 'Switch to deadline propagation. Does the second call still time out?',
-      fr: 'Passez à la propagation de la deadline. Le second appel expire-t-il encore ?',
+      en: 'Switch to the “Deadline propagation” variant. Does the second call still time out?',
+      fr: 'Passez à la variante « Propagation de la deadline ». Le second appel expire-t-il encore ?',
     },
     showMe: {
       variant: 'deadline',

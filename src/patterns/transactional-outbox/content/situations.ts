@@ -32,8 +32,8 @@ export const situations: readonly SituationSpec<OutboxSettings>[] = [
       fr: 'La base enregistre chaque commande avec son événement, qu’un relais publie ensuite. Le service plante juste après la validation de la commande B, mais B est tout de même expédiée.',
     },
     tryThis: {
-      en: 'Switch to the dual write, which has no outbox. Is order B still shipped?',
-      fr: 'Passez à la double écriture, sans outbox. La commande B est-elle encore expédiée ?',
+      en: 'Switch to the “Dual write” variant, which has no outbox. Is order B still shipped?',
+      fr: 'Passez à la variante « Double écriture », sans outbox. La commande B est-elle encore expédiée ?',
     },
     showMe: {
       variant: 'dualWrite',

@@ -28,8 +28,8 @@ export const situations: readonly SituationSpec<LockingSettings>[] = [
       fr: 'Trois virements verrouillent chacun un compte, puis demandent le suivant. Une sonde suit leurs attentes le long du cycle.',
     },
     tryThis: {
-      en: 'Switch to wound-wait. Does the cycle still close?',
-      fr: 'Passez à wound-wait. Le cycle se ferme-t-il encore ?',
+      en: 'Switch to the “Wound-wait” variant. Does the cycle still close?',
+      fr: 'Passez à la variante « Wound-wait ». Le cycle se ferme-t-il encore ?',
     },
     showMe: {
       variant: 'woundWait',

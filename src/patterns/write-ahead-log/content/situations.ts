@@ -25,8 +25,8 @@ export const situations: readonly SituationSpec<WalSettings>[] = [
       fr: 'La base consigne chaque écriture dans son journal avant de l’acquitter. Un crash efface sa mémoire : elle rejoue alors le journal.',
     },
     tryThis: {
-      en: 'Switch to asynchronous commit. Does every acknowledged write still come back?',
-      fr: 'Passez au commit asynchrone. Retrouve-t-on encore toutes les écritures acquittées ?',
+      en: 'Switch to the “Asynchronous commit” variant. Does every acknowledged write still come back?',
+      fr: 'Passez à la variante « Commit asynchrone ». Retrouve-t-on encore toutes les écritures acquittées ?',
     },
     showMe: {
       variant: 'background',
