@@ -16,7 +16,7 @@ export interface Consequence {
 
 type RawCaption = Caption & Consequence
 
-/** Returns those at the instant of one of the user's lines, and at most three others: the first two and the last. */
+/** Returns the first two new captions and the last, plus any that coincides with one of the user's lines. */
 export function findConsequences(baseline: Run, run: Run, pattern: Pattern, own: readonly OwnLine[]): Consequence[] {
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
   const known = new Set(listCaptions(baseline, pattern).map((caption) => gistOf(caption, topology)))

@@ -62,7 +62,7 @@ export function kindOf(run: Period, healthy: Period, unsent: number): ImpactKind
   const isSlower = requests.median > slowAfter(usual.median) || requests.slowest > slowAfter(usual.slowest)
   // An overloaded system ends `stopped` without the faults too, but may serve requests until then.
   const isWorseOff =
-    healthy.status.level !== 'stopped' || isMoreThanChance(usual.counts.succeeded, requests.counts.succeeded)
+    healthy.status.level !== 'stopped' || (requests.counts.succeeded === 0 && usual.counts.succeeded > 0)
 
   if (status.level === 'stopped' && isWorseOff) return 'down'
   if (status.kind === 'partly-down') return status.kind

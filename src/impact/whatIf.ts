@@ -11,6 +11,7 @@ import type { Claim } from '../sim/claim.ts'
 import { startTime } from '../sim/intervention.ts'
 import type { Run } from '../sim/run.ts'
 import { formatDuration } from '../text/durations.ts'
+import { uncapitalize } from '../text/grammar.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { joinSentences, toSentence } from '../text/sentences.ts'
 import { countLines, findCancelledLines, nameStoryLines } from './cancelledLines.ts'
@@ -20,6 +21,7 @@ import { summarizeRequests } from './requestSummary.ts'
 import { compareBadResponses, type Difference, findNewViolation, listDifferences, type Result } from './runResult.ts'
 import { haveSameMessages } from './sameMessages.ts'
 import { findSettledEnd } from './settledEnd.ts'
+import { firstSentenceOf } from './status/fitSentences.ts'
 
 export interface WhatIfOutcome {
   readonly says: LocalizedText
@@ -106,12 +108,33 @@ function answerTakeOver(before: Played, after: Played, pattern: Pattern, hasFaul
   if (claim) return { says: joinSentences([tellViolation(claim, after.run, pattern), count]), claim: claim.id }
   const isSame = level === before.status.level && says.en === before.status.says.en
   if (isSame && haveSameMessages(before.run, after.run, pattern)) return { says: SAME_MESSAGES }
-  const status = isSame && level !== 'working' ? withOrWithout(says) : says
+  const status = isSame && level !== 'working' ? withOrWithout(says) : markSharedLoss(says, before.status)
   return { says: joinSentences([status, count]), tellsStatus: true }
 }
 
+/** The usual first words of a French status, which lose their capital after a colon. Any other may be a name. */
+const FRENCH_OPENING = /^(?:L’|(?:L[ae]|Les|Une?|Des|Aucune?|Seule?s?|Tou\w+|Chaque|Il|Sans|Avec) )/
+
 function withOrWithout({ en, fr }: LocalizedText): LocalizedText {
-  return { en: `With or without your change: ${en}`, fr: `Avec ou sans votre modification\u202f: ${fr}` }
+  return {
+    en: `With or without your change: ${en}`,
+    fr: `Avec ou sans votre modification\u202f: ${fr.replace(FRENCH_OPENING, uncapitalize)}`,
+  }
+}
+
+/** Returns a status in which the work that the baseline has lost too does not pass for an effect of the change. */
+function markSharedLoss({ en, fr }: LocalizedText, baseline: Status): LocalizedText {
+  if (!baseline.isRecovered) return { en, fr }
+  const loss = firstSentenceOf(baseline.says)
+  const mark = (text: string, shared: string, words: string) =>
+    text
+      .split(/(?<=\.) /)
+      .map((sentence) => (sentence === shared ? `${sentence.slice(0, -1)}, ${words}.` : sentence))
+      .join(' ')
+  return {
+    en: mark(en, loss.en, 'with or without your change'),
+    fr: mark(fr, loss.fr, 'avec ou sans votre modification'),
+  }
 }
 
 /** Returns the most telling difference, and another: a gain is never told without its price, nor a violation without the one that it replaces. */

@@ -52,6 +52,7 @@ test('a harmless warning does not turn an early loss into a stop', async () => {
 test.each([
   ['crash store at 2s', 'down'],
   ['delay +1ms on * from 2s', 'unnoticed'],
+  ['delay +100ms on * from 1s to 3s', 'unnoticed'],
   ['crash store at 6s', 'unnoticed'],
 ])('in a database that its load stops after 3 s, “%s” is %s', { tags: 'long' }, async (line, kind) => {
   const impact = await reportImpact(...(await runOf('write-ahead-log', [line], 10, { requestRate: 150 })))

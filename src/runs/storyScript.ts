@@ -8,6 +8,8 @@ import { endingAt } from '../sim/interventions/activeFaults.ts'
 import { printIntervention } from '../sim/interventions/syntax/print.ts'
 import type { Run } from '../sim/run.ts'
 
+const NEVER = Number.POSITIVE_INFINITY
+
 /** A line that the user has added, or a fault of the story that they have ended. */
 export interface OwnLine {
   readonly line: Intervention
@@ -15,16 +17,26 @@ export interface OwnLine {
   readonly t: number
 }
 
-/** Returns the lines of `after` that the edit from `before` stops. An edit that rewrites a fault stops none. */
+/** Returns the story's lines in `after` that the edit from `before` stops. */
 export function findStoppedLines(story: Run, before: Run, after: Run, pattern: Pattern): Intervention[] {
-  if (before.interventions.some((line) => isFault(line) && !isIn(after, line))) return []
-  const remaining = remainingScript(story, after, pattern)
-  const stopped = remainingScript(story, before, pattern).filter((line) => !remaining.includes(line))
-  return after.interventions.filter((line) => stopped.some((scripted) => isVersionOf(scripted, line)))
+  const known = { ...story, interventions: [...story.interventions, ...before.interventions] }
+  const remaining = remainingScript(story, after, pattern, findTakeOverTime(known, after, pattern) ?? NEVER)
+  // A line of the user's may read like one that was dropped, so only those that were still to play are matched by their text.
+  const pending = remainingScript(story, before, pattern)
+  const stopped = story.interventions.filter((line) => !remaining.includes(line))
+  return after.interventions.filter((line) =>
+    stopped.some((scripted) => line === scripted || (pending.includes(scripted) && isVersionOf(scripted, line))),
+  )
+}
+
+/** True if the edit removes a fault, or changes more than its end. */
+export function rewritesFault(before: Run, after: Run): boolean {
+  return before.interventions.some((line) => isFault(line) && !isIn(after, line))
 }
 
 export function hasStoppedScript(story: Run, run: Run, pattern: Pattern): boolean {
-  return remainingScript(story, run, pattern).length < story.interventions.length
+  const isDropped = (line: Intervention) => isFaultOrRepairIn(pattern, line) && !isIn(run, line)
+  return findTakeOverTime(story, run, pattern) !== undefined && story.interventions.some(isDropped)
 }
 
 /** Returns the user's lines, in order of time. */
@@ -44,8 +56,13 @@ export function findTakeOverTime(story: Run, run: Run, pattern: Pattern): number
   return linesAddedTo(story.interventions, run).find(({ line }) => isFaultOrRepairIn(pattern, line))?.t
 }
 
-function remainingScript(story: Run, run: Run, pattern: Pattern): Intervention[] {
-  const t = findTakeOverTime(story, run, pattern) ?? Number.POSITIVE_INFINITY
+/** Returns the story's lines that stay when its script stops at `t`. */
+function remainingScript(
+  story: Run,
+  run: Run,
+  pattern: Pattern,
+  t = findTakeOverTime(story, run, pattern) ?? NEVER,
+): Intervention[] {
   const begun = run.interventions.filter((line) => startTime(line) <= t)
   return story.interventions.filter(
     (line) =>

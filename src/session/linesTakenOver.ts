@@ -1,8 +1,11 @@
 import { isFaultIn } from '../pattern-api/faultActions.ts'
 import { situationRun } from '../pattern-api/initialRuns.ts'
 import { isTask } from '../runs/isTask.ts'
+import { situationOf } from '../runs/situationOf.ts'
+import { findStoppedLines, rewritesFault } from '../runs/storyScript.ts'
 import { takeOver } from '../runs/takeOver.ts'
 import type { Intervention } from '../sim/intervention.ts'
+import type { Run } from '../sim/run.ts'
 import { newInterventions } from './edits.ts'
 import type { SessionState } from './state.ts'
 
@@ -14,4 +17,14 @@ export function linesTakenOver(added: readonly Intervention[], session: SessionS
   if (!scripted || newInterventions(scripted, run).some((line) => isFaultIn(pattern, line))) return []
   const kept = takeOver(run.interventions, added, pattern)
   return run.interventions.filter((line) => !kept.includes(line))
+}
+
+/** Returns the lines of a story that give way when the open run becomes `after`. `effectUs` is undefined if a line only moves. */
+export function storyLinesStopped(after: Run, effectUs: number | undefined, session: SessionState): Intervention[] {
+  const { run, pattern, opening, walkthrough } = session
+  if (!run || !pattern || !opening.story || walkthrough) return []
+  // The lab lets a script be tuned, and “Show what breaks” replaces it with a situation's.
+  const isRewrite = effectUs === undefined || rewritesFault(run, after)
+  if (isRewrite && (!opening.whatIf || situationOf(after, pattern))) return []
+  return findStoppedLines(opening.story, run, after, pattern)
 }

@@ -11,7 +11,6 @@ import { checkRun, type RunProblem } from '../runs/checkRun.ts'
 import { type Comparison, twinOf } from '../runs/comparison.ts'
 import { loadDesign } from '../runs/designOfRun.ts'
 import { situationOf } from '../runs/situationOf.ts'
-import { findStoppedLines } from '../runs/storyScript.ts'
 import { loadStoryPattern } from '../runs/walkthroughs/loadStoryPattern.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import { findIgnoredCommands } from '../sim/interventions/ignoredCommands.ts'
@@ -26,7 +25,7 @@ import { createTree, type EditHistory, findBranch, MAX_NAME_LENGTH } from './bra
 import * as edits from './edits.ts'
 import { extendRunAfter } from './extendRun.ts'
 import { loadStatusHistory } from './lazyStatusHistory.ts'
-import { linesTakenOver } from './linesTakenOver.ts'
+import { linesTakenOver, storyLinesStopped } from './linesTakenOver.ts'
 import { usePreferences } from './persistence/preferences.ts'
 import { approveProgram } from './programs/approval.ts'
 import { situationOptions, situationToOpen, stepToOpen } from './runsToOpen.ts'
@@ -294,10 +293,8 @@ function createEditActions({ get, set, branches }: ActionContext): Pick<SessionA
     if (!before || !pattern) return []
     const after = edit(before)
     if (after === before) return []
-    // Moving a line has no `atUs` and adds nothing, so it leaves a story's script alone.
     const effectUs = atUs ?? edits.lastAddedTime(before, after)
-    const story = effectUs !== undefined && !walkthrough && opening.story
-    const stopped = story ? findStoppedLines(story, before, after, pattern) : []
+    const stopped = storyLinesStopped(after, effectUs, get())
     // An edited run belongs to this engine version, whichever version made the original.
     const validation = edits.validateEdit(before, { ...edits.removeLines(stopped)(after), engine: ENGINE }, pattern)
     if ('problems' in validation) return validation.problems

@@ -11,7 +11,8 @@ const en = {
   table: (from: string, to: string, factor: number) =>
     `With a fault from ${from} to ${to}, worst first. Slow means ${factor} times slower.`,
   legend: `A percentage is the success of its route during the fault, or “for” as long as its outage lasted.\n“Cut off” always counts, but is shown only where it differs from “Silent”.`,
-  tolerated: (faults: string) => `Despite the ✓, requests fail or are late within the tolerated outage: ${faults}.`,
+  tolerated: (faults: string) =>
+    `Despite the ✓, requests fail or are late, within what the objectives tolerate: ${faults}.`,
   waitLegend: 'A time alone is the longest wait of a message.',
   collapseLegend: '∞: stays down after the fault.',
   warningLegends: {
@@ -71,7 +72,7 @@ const fr: typeof en = {
     `Avec une panne de ${from} à ${to}, par gravité décroissante. Un réplica ralenti met ${factor} fois plus de temps.`,
   legend: `Un pourcentage donne la réussite de sa route, pendant la panne ou « sur » la durée de son interruption.\nL’isolement compte toujours, mais n’est affiché que s’il diffère du silence.`,
   tolerated: (faults) =>
-    `Malgré le ✓, des requêtes échouent ou arrivent trop tard pendant l’interruption tolérée : ${faults}.`,
+    `Malgré le ✓, des requêtes échouent ou arrivent trop tard, dans les limites tolérées par les objectifs : ${faults}.`,
   waitLegend: 'Une durée seule est la plus longue attente d’un message.',
   collapseLegend: '∞ : aucun rétablissement.',
   warningLegends: {

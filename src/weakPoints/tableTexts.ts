@@ -202,8 +202,8 @@ export function describeOutage(design: Design, outage: Outage): LocalizedText {
 }
 
 export const exceptTheLast = ({ en, fr }: LocalizedText): LocalizedText => ({
-  en: `${en}, except those that succeed just after it ends`,
-  fr: `${fr}, sauf celles qui aboutissent juste après sa fin`,
+  en: `${en}, except the last few, which succeed once it has ended`,
+  fr: `${fr}, sauf les dernières, qui aboutissent une fois la panne terminée`,
 })
 
 export const nameStandby = (name: string): LocalizedText => ({ en: `${name} (standby)`, fr: `${name} (secours)` })

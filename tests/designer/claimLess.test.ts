@@ -184,11 +184,11 @@ describe('a single server, whose objective tolerates an outage', () => {
   test('keeps the tick of its rolling restart, with a note that names no harmless fault and no miss', async () => {
     const { out } = await runCommand('weak-points web.json', { 'web.json': JSON.stringify(design) })
     expect(out).toContain('Rolling restart  (✓)')
-    expect(out).toContain('requests fail or are late within the tolerated outage: Rolling restart.')
+    expect(out).toContain('requests fail or are late, within what the objectives tolerate: Rolling restart.')
   })
 
   test.each<[Fault, string]>([
-    [crash('db'), ', except those that succeed just after it ends'],
+    [crash('db'), ', except the last few, which succeed once it has ended'],
     [crash('web'), ''],
     [{ component: 'web', kind: 'kill' }, ''],
   ])('loses all its requests under %o%s', async (fault, exception) => {

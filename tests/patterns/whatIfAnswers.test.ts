@@ -108,6 +108,11 @@ describe('the answer', () => {
     expect(says).toMatch(/^With or without your change: 5 of 10 nodes are unreachable/)
   })
 
+  test('does not blame a crash for the writes that the story had lost', async () => {
+    const { says } = await ask('leader-follower/saved-but-not-everywhere', 'old-leader-returns', 'crash f2 at NOW')
+    expect(says).toMatch(/^3 acknowledged writes were lost, with or without your change\. Server B/)
+  })
+
   test('gives the status of a crash that alters no message, unless that is the same too', async () => {
     expect((await ask('map-reduce/run-it-again', 'rerun', 'crash store at NOW')).says).toMatch(
       /^The file store is down/,
@@ -147,6 +152,13 @@ describe('the story’s script', () => {
     expect(run()).toEqual(story)
   })
 
+  test('stops at a fault that the user moves', async () => {
+    const { add, lines, session, run } = await startWhatIf(RAFT, 'two-servers-down')
+    add('crash s3 at NOW')
+    session().replaceIntervention(run().interventions.length - 1, { kind: 'crash', node: 's3', at: 600_000 })
+    expect(lines()).toEqual(['crash s3 at 600ms'])
+  })
+
   test('stops at a repair', async () => {
     const { add, lines } = await startWhatIf(RAFT, 'two-servers-down')
     add('restart s4 at 1s')
@@ -175,14 +187,17 @@ describe('the story’s script', () => {
   })
 
   test('stops in the lab too, where it can be restored, and where moving a line leaves it alone', async () => {
-    const { add, lines, session, story, run } = await startWhatIf(RAFT)
+    const { add, lines, session, run } = await startWhatIf(RAFT)
     await session().openWalkthrough('consensus', { id: 'how-raft-works', step: 0 })
     session().leaveWalkthrough()
+    const story = run()
     add('crash s3 at 600ms')
     expect(lines()).toEqual(['crash s3 at 600ms'])
     session().applyEdit(() => story, 0)
     const crash = story.interventions.findIndex(({ kind }) => kind === 'crash')
     session().replaceIntervention(crash, { kind: 'crash', node: 's4', at: 800_000 })
     expect(run().interventions).toHaveLength(story.interventions.length)
+    add('crash s3 at 1s')
+    expect(lines().slice(2)).toEqual(['crash s4 at 800ms', 'crash s5 at 900ms', 'crash s3 at 1s'])
   })
 })

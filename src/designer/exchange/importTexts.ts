@@ -89,6 +89,10 @@ export const proxyOnlyForwards: LocalizedText = {
   en: 'A proxy is assumed only to forward requests, and not to use the databases, caches or queues of the services behind it.',
   fr: 'Nous supposons qu’un proxy ne fait que transmettre les requêtes, sans utiliser les bases, les caches ni les files des services qu’il dessert.',
 }
+export const notABackend: LocalizedText = {
+  en: 'This address was ignored, because other services share it. If the proxy forwards requests there, add that service to its depends_on.',
+  fr: 'Cette adresse est ignorée, car d’autres services la partagent. Si le proxy y transmet des requêtes, ajoutez ce service à son depends_on.',
+}
 export const addressOfCaller: LocalizedText = {
   en: 'This address was ignored, because the file suggests that calls go the other way.',
   fr: 'Cette adresse est ignorée, car le fichier laisse penser que les appels vont dans l’autre sens.',
@@ -250,7 +254,7 @@ export const pulledFromQueue: LocalizedText = {
   fr: 'Sens inversé, pour que le worker prenne ses messages dans la file.',
 }
 export const republishing: LocalizedText = {
-  en: 'What this worker publishes was dropped: a queue has no topics, so it would get its own messages back. To chain workers, give each step its own queue.',
+  en: 'What this worker publishes was dropped: a queue has no topics, so it would get its own messages back. To chain workers, give each stage its own queue.',
   fr: 'Ce que ce worker publie est ignoré : une file n’a pas de topics, il recevrait donc ses propres messages. Pour enchaîner des workers, donnez une file à chaque étape.',
 }
 export const readFromStore: LocalizedText = {

@@ -20,6 +20,7 @@ import { neighbourPairs } from './protocol/neighbours.ts'
 export default definePattern({
   card,
   roles,
+  usualFaults: ['crash', 'do'],
   variants: [
     {
       id: 'pushPull',

@@ -3,7 +3,7 @@
 
 import { create, type StoreApi, type UseBoundStore } from 'zustand'
 import { clamp } from '../../sim/clamp.ts'
-import { US_PER_S } from '../../sim/time.ts'
+import { US_PER_MS, US_PER_S } from '../../sim/time.ts'
 import { type FrameSource, type Pace, roundUpTime } from '../../view/frame.ts'
 import { changedParameters, divergenceTime } from '../branches/runDiff.ts'
 import { openedRunOf } from '../origin.ts'
@@ -276,7 +276,9 @@ function showConsequences(
   const isSwap = after.comparison?.pair && before.run.variant !== after.run.variant && latestIntervention(after)
   if (hasNewTwin) seek(startOf(after))
   else if (!isSwap && divergenceTime(before.run, after.run) < t) {
-    seek(replayStartOf(after, before.run))
+    // An edit that answers the situation's question starts where “Show me” does.
+    const answerUs = (after.origin?.shown?.fromMs ?? 0) * US_PER_MS
+    seek(Math.max(replayStartOf(after, before.run), answerUs))
     if (runEventIn(after, before) === 'edited' && changedParameters(before.run, after.run).length > 0)
       after.showToast(runRewound)
   }

@@ -58,7 +58,7 @@ describe('a situation that has made its point', () => {
     expect(playback().concluded).toMatchObject({ conclusion: { en: 'It crashed.' } })
     playback().play()
     playToPause()
-    expect(playback()).toMatchObject({ playheadUs: 3_000_000, concluded: null })
+    expect(playback()).toMatchObject({ playheadUs: 3_000_000, concluded: 'end' })
   })
 
   test('replays from its own start, and concludes again', async () => {
@@ -93,7 +93,7 @@ describe('a situation that has made its point', () => {
 
 test.each([{ speed: 1 }, { atUs: 2_000_000 }])('playback does not pause if it was opened with %o', async (options) => {
   const { playback } = await watch(options)
-  expect(playback()).toMatchObject({ playheadUs: 3_000_000, concluded: null })
+  expect(playback()).toMatchObject({ playheadUs: 3_000_000, concluded: 'end' })
 })
 
 test('skipped captions return once the run is edited', async () => {

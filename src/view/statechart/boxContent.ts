@@ -66,7 +66,7 @@ export function labelSizeOf(lines: readonly LabelLine[]): { readonly width: numb
   return { width: Math.max(0, ...lines.map(lineWidth)) + 8, height: lines.length * LINE_HEIGHT + 4 }
 }
 
-/** Padding inside a compound state. Its title is above the top. */
+/** Padding inside a compound state, below its title. */
 export const FRAME_PADDING = { top: 2, side: 14, bottom: 14 }
 
 /** Measures a state's box. `lines` are listed under its name. */

@@ -93,6 +93,16 @@ test('the repair includes the user’s own fault, and “Start again” brings t
 test.describe('on a phone, with motion', () => {
   test.use({ ...withMotion, viewport: { width: 390, height: 844 }, hasTouch: true })
 
+  test('a question about a setting leads to it, and gets its answer', async ({ page }) => {
+    await page.goto('./#/retry')
+    await labOf(page).playhead.fill('5259000')
+    await page.getByRole('button', { name: 'Parameters' }).tap()
+    const variant = page.getByRole('combobox', { name: 'Variant' })
+    await expect(variant).toBeInViewport()
+    await variant.selectOption('exponential')
+    await expect(page.locator('[data-conclusion]')).toContainText(/How many requests fail now\?None\./)
+  })
+
   test('the opening hands over to “Your turn”, where a fault leads to a conclusion', async ({ page }) => {
     const lab = labOf(page)
     const main = page.getByRole('main')

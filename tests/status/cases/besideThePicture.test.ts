@@ -86,7 +86,7 @@ test.each([
 })
 
 test.each([
-  [['skew s1 +60s at 4s', 'skew s1 -60s at 5.2s'], /^null: The watermark is far ahead .* no new window fires\./],
+  [['skew s1 +60s at 4s', 'skew s1 -60s at 5.2s'], /^degraded: The watermark is far ahead .* no new window fires\./],
   [['skew s1 -60s at 6s'], /^null: The watermark is far ahead/],
   [['skew s1 +60s at 4s'], /windows fire without its events/],
   [['skew s1 +1s at 4s', 'skew s1 -1s at 5.2s'], /windows fire without its events/],

@@ -46,7 +46,8 @@ export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
   useFlag(useIsQuestionInBand, question !== undefined)
   useFlag(useIsStatusTold, outcome?.tellsStatus === true)
   const violation = headlines().find(({ t }) => t <= playhead())
-  const claim = (outcome ?? violation)?.claim
+  const claim = outcome?.claim ?? violation?.claim
+  const tellsViolation = outcome ? outcome.claim !== undefined : conclusion === null
   const change = outcome && `${runName ? `${runName} · ` : ''}${keepUnitsWithNumbers(text(outcome.says))}`
   const ending = change ?? <Ending violation={violation} />
   return (
@@ -55,7 +56,7 @@ export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
       <p className={css.says}>{conclusion ? text(conclusion) : ending}</p>
       {question && !isAnswer && <p className={css.tryThis}>{question}</p>}
       <ConclusionButtons isEnd={concluded === 'end'} hasQuestion={question !== undefined} onLeave={onLeave}>
-        {claim && <WhyButton claim={claim} isNamed={conclusion !== null} />}
+        {claim && <WhyButton claim={claim} isNamed={!tellsViolation} />}
       </ConclusionButtons>
     </div>
   )

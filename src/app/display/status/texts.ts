@@ -32,7 +32,7 @@ const fr: typeof en = {
   title: 'État du système',
   invitation: 'Choisissez un nœud ou un lien à mettre en panne.',
   faultsInAll: (count) => `(${count}\u00a0pannes en tout)`,
-  scriptStopped: 'Le scénario de l’histoire est arrêté.',
+  scriptStopped: 'Le scénario de l’histoire est interrompu.',
   events: 'Ce qui s’est passé',
   about: (run) => `État de «\u202f${run}\u202f»`,
   violation: (summary, count, title) =>

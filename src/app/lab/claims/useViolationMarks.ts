@@ -1,6 +1,7 @@
 // Chooses what the stage points out about a violation.
 import { useMemo, useSyncExternalStore } from 'react'
 import { captionAt } from '../../../session/playback/captionFold.ts'
+import { isExperiment } from '../../../session/playback/experiment.ts'
 import { type Headline, isHeadline } from '../../../session/playback/headlines.ts'
 import { captions, frames, headlines, playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { openSide, type Side } from '../../../session/side.ts'
@@ -32,7 +33,7 @@ export function useViolationMarks(side: Side): readonly Mark[] | undefined {
 function findShown(chosenClaim: string | null | undefined): Headline | undefined {
   if (chosenClaim) return headlines().find(({ claim, t }) => claim === chosenClaim && t <= playhead())
   const { concluded } = usePlayback.getState()
-  if (concluded === 'end') return undefined
+  if (concluded === 'end' && isExperiment(useSession.getState())) return undefined
   // The conclusion of a pair is about both runs, and the twin has no marks.
   if (concluded && useSession.getState().comparison) return undefined
   const caption = captionAt(captions(), playhead())

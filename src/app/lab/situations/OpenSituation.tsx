@@ -38,7 +38,7 @@ export function OpenSituation({ pattern }: { readonly pattern: Pattern }) {
           <Paragraph says={suggestion} isEmphasised={isAsking} />
         </>
       )}
-      {isDescribed && !isInBand && situation?.showMe && (
+      {!isChanged && !isInBand && situation?.showMe && (
         <button type="button" className={isAsking ? controls.primary : controls.button} onClick={showMe}>
           {narration.showMe}
         </button>

@@ -33,7 +33,7 @@ const fr: typeof en = {
   },
   edited: 'modifiée',
   tryThis: 'À essayer',
-  whatYouDid: 'Ce que vous avez fait',
+  whatYouDid: 'Vos actions',
   adjustChange: (change) => `Ajuster\u202f: ${change}`,
   removeChange: (change) => `Retirer\u202f: ${change}`,
   faultsCancelled: (count) =>

@@ -66,7 +66,7 @@ export function ToolBand({ view, views }: Props) {
           {tools && <ToolOptions hoveredTool={hoveredTool} />}
           {isLab && <OpenQuestion />}
           <LastEditToast />
-          {isLab && width > 0 && width <= NARROW_PX && <div ref={offerSlot} className={css.slot} data-button-slot />}
+          {isLab && width <= NARROW_PX && <div ref={offerSlot} className={css.slot} data-button-slot />}
         </div>
         {!isRequestBesideTools && <RequestButton />}
       </div>

@@ -3,18 +3,13 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { switchesSafeguard } from '../../../session/playback/experiment.ts'
-import { latestIntervention } from '../../../session/playback/latestEdit.ts'
-import { usePlayback } from '../../../session/playback/playback.ts'
 import { runEventIn } from '../../../session/runEvents.ts'
 import type { SessionState } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
 import { suggestionOf } from '../../../session/suggestion.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useSideNames } from '../../display/comparison/useSideNames.ts'
-import { useIsQuestionInBand } from '../../display/narration/conclusionPlaces.ts'
-import { isYourTurn, showMe, useIsAsking } from '../../display/narration/handOver.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
-import { useWording } from '../../display/narration/useWording.ts'
 import { StatusCard } from '../../display/status/StatusCard.tsx'
 import { useHasCard, useOwnEditCount } from '../../display/status/statusStore.ts'
 import { statusTexts } from '../../display/status/texts.ts'
@@ -22,13 +17,12 @@ import { useCardStep } from '../../display/status/useCardStep.ts'
 import { useRefit } from '../../ui/browser/useRefit.ts'
 import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
-import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
+import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useViolation } from '../claims/useViolation.ts'
-import { useOwnRequest } from '../ownRequest/ownRequest.ts'
 import { RequestLine } from '../ownRequest/RequestLine.tsx'
-import { describeAction, formatActionTime } from '../situations/describeAction.ts'
 import { StartAgainButton } from '../situations/StartAgainButton.tsx'
+import { Prompt } from './Prompt.tsx'
 import { ReturnButton } from './ReturnButton.tsx'
 import css from './Strip.module.css'
 import { takeStep } from './takeStep.ts'
@@ -153,45 +147,3 @@ const isSwitch = (now: SessionState, before: SessionState): boolean =>
   runEventIn(now, before) === 'edited' &&
   switchesSafeguard(before, now) &&
   now.run?.interventions === before.run?.interventions
-
-/** Names the line that the user's latest edit has added or changed, or the situation that it has led to. */
-function useConfirmation(): string | undefined {
-  const wording = useWording()
-  const run = useSession((session) => session.run)
-  const past = useSession((session) => session.past)
-  const reached = useSession(({ origin }) => (origin?.isEdited ? undefined : origin?.situation))
-  if (reached && past.length > 0) return reached.title[wording.lang]
-  const latest = latestIntervention({ run, past })
-  return latest && `${describeAction(latest, wording)} (${formatActionTime(latest, wording.lang)})`
-}
-
-/** Without a card: the user's latest action, or else something to try. A situation first gets to make its point. */
-function Prompt({ idleText }: { readonly idleText: string | undefined }) {
-  const confirmation = useConfirmation()
-  const text = useText()
-  const { invitation } = useTexts(statusTexts)
-  const narration = useTexts(narrationTexts)
-  const isInBand = useIsQuestionInBand()
-  const isConcluded = usePlayback(({ concluded }) => concluded !== null) && !isInBand
-  const isAsking = useIsAsking()
-  // “Your turn” may suggest a tool that an embed does not have.
-  const hasYourTurn = useScreenHas('yourTurn')
-  const situation = useSession((session) =>
-    session.origin?.isEdited === false && (isConcluded || (hasYourTurn && isYourTurn(session)))
-      ? session.origin.situation
-      : undefined,
-  )
-  // A request has a line of its own.
-  const latest = useSession(latestIntervention)
-  if (useOwnRequest(({ line }) => line === latest)) return null
-  return (
-    <div className={css.prompt} data-suggests={confirmation === undefined}>
-      <p>{confirmation ?? (situation?.tryThis ? text(situation.tryThis) : (idleText ?? invitation))}</p>
-      {situation?.showMe && (
-        <button type="button" className={isAsking ? controls.primary : controls.button} onClick={showMe}>
-          {narration.showMe}
-        </button>
-      )}
-    </div>
-  )
-}

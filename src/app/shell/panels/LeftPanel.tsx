@@ -53,7 +53,7 @@ export function LeftTabContent({ tab, pattern, run }: PanelProps & { readonly ta
           {hasCard ? <StatusSection pattern={pattern} /> : <RequestLine layout="panel" />}
           {isChanged && <WhatYouDid pattern={pattern} run={run} />}
           <NoteList notes={run.notes} />
-          <div className={css.settings}>
+          <div className={css.settings} data-run-settings>
             <RunSettings pattern={pattern} run={run} />
           </div>
         </div>

@@ -22,8 +22,8 @@ interface Props {
   readonly review?: AttemptReview | null
   readonly card?: ReactNode
   readonly marks?: ReactNode
-  /** The drawing of the run, or a practice question. */
   readonly hasOwnNotices?: boolean
+  /** The drawing of the run, or a practice question. */
   readonly children: ReactNode
 }
 

@@ -381,7 +381,13 @@ describe('a worker', () => {
     ['build: ./shop', 'image: shop', false],
     ['build: ./web, image: acme/shop:web', 'build: ./mail, image: acme/shop:mail', false],
     ['build: ./web, image: shop', 'build: ./mail, image: shop', false],
-    ['image: acme/shop:web', 'image: acme/shop:mail', false],
+    ['image: shop:1.4', 'image: shop:1.4-worker', true],
+    ['build: .', 'build: { context: ./, dockerfile: ./Dockerfile }', true],
+    [
+      'build: { context: ., target: web }, image: shop:web',
+      'build: { context: ., target: jobs }, image: shop:jobs',
+      true,
+    ],
     ['build: ., image: shop:web', 'build: ., image: shop:jobs', true],
     ['build: ., image: shop:latest', 'image: shop', true],
   ])('uses the database of an application with {%s}, if it has {%s}: %s', (web, jobs, isShared) => {
@@ -564,6 +570,21 @@ describe('settings that services share', () => {
     )
     expect(wiring.filter((line) => line.startsWith('edge'))).toEqual(['edge > cart', 'edge > stock'])
     expect(notes).toContain(`edge → ${store}: A proxy is assumed only to forward`)
+  })
+
+  test('make no internal service public, unless the proxy depends on it', () => {
+    const shared = 'environment: [PDF_URL=http://pdf]'
+    const behind = (backends: string) =>
+      imported(
+        compose(
+          `edge: { image: nginx, ports: [80], depends_on: [${backends}], ${shared} }`,
+          `app: { ${shared} }`,
+          'pdf:',
+        ),
+      )
+    expect(behind('app').wiring).not.toContain('edge > pdf')
+    expect(behind('app').notes).toContain('edge → pdf: This address was ignored')
+    expect(behind('app, pdf').wiring).toContain('edge > pdf')
   })
 
   test('get a note where the address of a caller is ignored', () => {

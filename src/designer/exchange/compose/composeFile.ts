@@ -12,8 +12,8 @@ export interface ComposeService {
   readonly image: string
   /** The folder, the Dockerfile and the stage from which it is built. */
   readonly build: string
-  /** What identifies its program: its image with the tag, and its normalised build. Either may be empty. */
-  readonly code: Readonly<Record<'image' | 'build', string>>
+  /** What identifies its program: its image's name, its folder with its Dockerfile, and its stage. Each may be empty. */
+  readonly code: Readonly<Record<'image' | 'source' | 'stage', string>>
   readonly command: string
   readonly profiles: readonly string[]
   /** Such as `host`, `none` or `service:vpn`. If there is one, it replaces the networks. */
@@ -87,7 +87,7 @@ function layersOf(name: string, definitions: Fields, seen: readonly string[]): F
 }
 
 /** `./api/ Dockerfile` and `api` are the same build. */
-const DEFAULT_BUILD_PARTS = /(?<!\S)(?:\.\/|(?:\.|Dockerfile)(?!\S))|\/(?!\S)/g
+const DEFAULT_BUILD_PARTS = /(?<!\S)(?:(?:\.|(?:\.\/)?Dockerfile)(?!\S)|\.\/)|\/(?!\S)/g
 
 function readService(name: string, layers: readonly Fields[], declaredNetworks: Fields): ComposeService {
   const fields: Fields = Object.assign({}, ...layers)
@@ -99,17 +99,16 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
   const labels = [...merged('labels'), ...entriesOf(deploy.get('labels'))]
   const networks = merged('networks').map(([network]) => network)
   const { context = fields.build, dockerfile, target } = fieldsOf(fields.build)
-  const image = fields.build ? '' : textOf(fields.image).replace(/@.*|:[^/]*$/g, '')
+  const imageName = textOf(fields.image).replace(/@.*|:[^/]*$/g, '')
+  const image = fields.build ? '' : imageName
+  const source = listOf([context, dockerfile]).join(' ').replace(DEFAULT_BUILD_PARTS, '').trim()
   const build = listOf([context, dockerfile, target]).join(' ').trim()
   const links = merged('links').map(([link]) => link.toLowerCase().split(':'))
   return {
     name,
     image,
     build,
-    code: {
-      image: textOf(fields.image).replace(/(:latest)?(@.*)?$/, ''),
-      build: fields.build ? `/${build.replace(DEFAULT_BUILD_PARTS, '').trim()}` : '',
-    },
+    code: { image: imageName, source: fields.build ? `/${source}` : '', stage: textOf(target) },
     profiles: listOf(fields.profiles),
     networkMode: textOf(fields.network_mode),
     networks: (networks.length > 0 ? networks : ['default']).map(

@@ -97,10 +97,12 @@ function findUses(from: ComposeService, all: readonly ComposeService[], own: rea
   const stated = others.filter((to) => own.includes(to) || from.dependencies.includes(to.name))
   const addressed = addressedBy(from, others)
   const forwards = isProxy(from) && !stated.every(isStore)
+  const listsBackends = forwards && stated.some((to) => from.dependencies.includes(to.name) && !isStore(to))
   function whyIgnored(to: ComposeService): LocalizedText | undefined {
     if (isLabelledFor(to, from)) return texts.addressOfCaller
     if (stated.includes(to)) return undefined
     if (forwards && (isStore(to) || isDatabase(to))) return texts.proxyOnlyForwards
+    if (listsBackends) return texts.notABackend
     return to.dependencies.includes(from.name) ? texts.addressOfCaller : undefined
   }
   const notes = addressed.flatMap((to) => {

@@ -28,9 +28,11 @@ export function borrowedBy(worker: ComposeService, all: readonly ComposeService[
   return { applications, stores }
 }
 
-/** True for the same build, or for the same image unless both services build their own. */
-const runSameCode = ({ code: a }: ComposeService, { code: b }: ComposeService) =>
-  a.build && b.build ? a.build === b.build : a.image !== '' && a.image === b.image
+/** True for the same build, or for one image that is not built from two sources. */
+function runSameCode({ code: a }: ComposeService, { code: b }: ComposeService): boolean {
+  const isSameImage = a.image !== '' && a.image === b.image
+  return a.source && b.source ? a.source === b.source && (a.stage === b.stage || isSameImage) : isSameImage
+}
 
 /** A queue comes first, and a Redis that is called a cache last. */
 function findBroker(services: readonly ComposeService[]): ComposeService | undefined {

@@ -25,7 +25,7 @@ export const situations: readonly SituationSpec<MutexSettings>[] = [
       fr: '@n1 va demander à entrer. Faites planter @n5, qui ne demande rien. @n1 peut-il encore entrer ?',
     },
     showMe: {
-      interventions: ['crash n5 at 1100ms'],
+      interventions: ['crash n5 at 1s'],
       fromMs: 1000,
       answeredAtMs: 2000,
       answer: {

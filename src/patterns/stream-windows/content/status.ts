@@ -132,7 +132,7 @@ function findSilentSource(present: Now, settings: WindowSettings, isEventTime: b
       `${fr}, donc les fenêtres se déclenchent sans ses événements.`,
     )
   if (settings.skipIdle && isWatermarkFarAhead(present, settings))
-    return { level: null, says: FAR_AHEAD, mechanism: toSentence({ en, fr }) }
+    return { ...say(level, FAR_AHEAD.en, FAR_AHEAD.fr), mechanism: toSentence({ en, fr }) }
   if (isIdle)
     return say(
       level,

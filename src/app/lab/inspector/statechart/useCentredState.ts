@@ -14,7 +14,7 @@ export function useCentredState(
   useLayoutEffect(() => {
     // Nested states come after their parents, so the last one is the innermost.
     const state = [...(viewport.current?.querySelectorAll('[aria-current]') ?? [])].at(-1)
-    if (!viewport.current || !state || !sizeKey || !stateKey) return
+    if (!viewport.current || !state || !stateKey) return
     const outer = viewport.current.getBoundingClientRect()
     const inner = state.getBoundingClientRect()
     viewport.current.scrollBy(
