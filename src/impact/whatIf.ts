@@ -103,7 +103,7 @@ export function describeNewSetting(original: Run, run: Run, pattern: Pattern, se
 function answerTakeOver(before: Played, after: Played, pattern: Pattern, hasFault: boolean): Answer {
   const { level, says } = after.status
   const difference = level === 'stopped' ? undefined : compareBadResponses(before, after)
-  const count = difference && !(hasFault && difference.kind === 'gain') && toSentence(difference.clause)
+  const count = difference && !(hasFault && difference.kind === 'gain') && withChange(YOUR_CHANGE, difference)
   const claim = findNewViolation(before, after)?.claim
   if (claim) return { says: joinSentences([tellViolation(claim, after.run, pattern), count]), claim: claim.id }
   const isSame = level === before.status.level && says.en === before.status.says.en

@@ -84,7 +84,7 @@ describe('the answer', () => {
     const { events, says } = await ask('load-balancing/equal-turns', undefined, 'crash s1 at NOW')
     expect([says, ...events]).toMatchInlineSnapshot(`
       [
-        "Server 1 is down, but health checks have steered all requests to the other 3. 99 requests fail instead of none.",
+        "Server 1 is down, but health checks have steered all requests to the other 3. With your change, 99 requests fail instead of none.",
         "Server 1 is down but the load balancer is still using it, so this request is lost.",
         "After 3 failed health checks in a row, the load balancer sends no more requests to Server 1.",
       ]
@@ -127,7 +127,7 @@ describe('the answer', () => {
     const faults = story.interventions.filter(isFault)
     const at = Math.min(...faults.map(startTime)) + 1
     session().applyEdit((run) => withRepairs(run, pattern, { faults }, at), at)
-    expect(answer().says.en).toMatch(/No request fails, against \d+/)
+    expect(answer().says.en).toMatch(/no request fails, against \d+/)
     add(`delay +1ms on * from ${at / 1000}ms`)
     expect(answer().says.en).not.toMatch(/against|instead/)
   })

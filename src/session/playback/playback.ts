@@ -397,7 +397,12 @@ function createActions(
       moveTo(head.t + direction * US_PER_S)
     },
     seekToStart: () => moveTo(0),
-    seekToEnd: () => moveTo(endOf(session)),
+    seekToEnd() {
+      const current = session.useSession.getState()
+      moveTo(endOf(session))
+      // Playback concludes by itself.
+      if (!state().playing && isFreeRun(current) && !continuationOf(current)) store().setState({ concluded: 'end' })
+    },
     setSpeed,
     // The 0.1% margin skips a preset that differs from the current speed only by a rounding error.
     faster: () => setSpeed(SPEED_PRESETS.find((preset) => preset > state().speed * 1.001) ?? MAX_SPEED),

@@ -8,9 +8,9 @@ import { type Lab, labOf } from '../support/lab.ts'
 const RAFT = '#/leader-election?variant=raft&seed=42&until=30s&do=partition+n1,n2+|+n3,n4,n5+at+5s&at=6s'
 const BREAKER = '#/circuit-breaker?variant=rate&seed=1&until=20s&do=fail+60%25+at+service+from+5s+to+9s&at=8s'
 
-const statechartOf = ({ inspector, labels, nodeName }: Lab, node: string) =>
+const statechartOf = ({ inspector, labels, sentenceName }: Lab, node: string) =>
   inspector.getByRole('figure', {
-    name: detailTexts[labels.language].statechart(nodeName(node)),
+    name: detailTexts[labels.language].statechart(sentenceName(node)),
   })
 
 async function inspect(lab: Lab, node: string): Promise<void> {
@@ -131,9 +131,9 @@ for (const language of sample(['fr', 'en'] as const)) {
       await inspect(lab, 'breaker')
       const enlarge = statechartOf(lab, 'breaker').getByRole('button', { name: detailTexts[labels.language].enlarge })
       await enlarge.press('Enter')
-      await expect(dialog).toHaveAccessibleName(detailTexts[labels.language].statechart(lab.nodeName('breaker')))
+      await expect(dialog).toHaveAccessibleName(detailTexts[labels.language].statechart(lab.sentenceName('breaker')))
       const drawing = dialog.getByRole('region', {
-        name: detailTexts[labels.language].statechart(lab.nodeName('breaker')),
+        name: detailTexts[labels.language].statechart(lab.sentenceName('breaker')),
       })
       for (const guard of ['thresholdReached', 'closesWithoutProbes', 'probesFailed', 'probesPassed', 'breakerOff'])
         await expect(drawing.getByText(`[${guard}]`)).toBeVisible()
@@ -232,12 +232,14 @@ test.describe('on a phone (390 × 844)', () => {
     await lab.node('breaker').tap()
     await page.getByRole('menuitem', { name: 'More…' }).tap()
     await page.getByRole('menuitem', { name: /^Inspect/ }).tap()
-    const chart = dialog.getByRole('figure', { name: detailTexts[labels.language].statechart(lab.nodeName('breaker')) })
+    const chart = dialog.getByRole('figure', {
+      name: detailTexts[labels.language].statechart(lab.sentenceName('breaker')),
+    })
     await expect(chart.getByRole('button', { name: /^open, current state/ })).toBeVisible()
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
     await chart.getByRole('button', { name: detailTexts[labels.language].enlarge }).tap()
     const enlargedChart = page.getByRole('dialog', {
-      name: detailTexts[labels.language].statechart(lab.nodeName('breaker')),
+      name: detailTexts[labels.language].statechart(lab.sentenceName('breaker')),
     })
     await expect(enlargedChart.getByRole('button', { name: /^open, current state/ })).toBeInViewport()
     await enlargedChart.getByRole('button', { name: labels.close, exact: true }).tap()

@@ -75,6 +75,15 @@ test('a question that overflows the band stays in the side panel, with its butto
   await expect(page.getByText(question)).toHaveCount(1)
 })
 
+test('the projector keeps the question after the first of its three crashes', async ({ page }) => {
+  await page.goto('./#/leader-election')
+  await labOf(page).playhead.fill('3499000')
+  await page.keyboard.press('Shift+P')
+  await expect(page.getByRole('banner').getByText(/Crash n1, n3 and n5/)).toBeVisible()
+  await page.getByRole('button', { name: /^n1, / }).press('c')
+  await expect(page.getByRole('region', { name: 'Status' }).getByText(/Crash n1, n3 and n5/)).toBeVisible()
+})
+
 test('the repair includes the user’s own fault, and “Start again” brings the situation back', async ({ page }) => {
   const lab = labOf(page)
   await page.goto('./#/load-balancing')

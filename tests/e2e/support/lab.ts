@@ -66,6 +66,7 @@ export function labOf(page: Page, language: Language = 'en') {
     playhead,
     dialog,
     nodeName,
+    sentenceName: (id: string) => wordingAt(page.url(), language).sentenceNameOf(id),
     describeLine,
     /** The right panel, with the inspector, the claims and the log. */
     inspector,

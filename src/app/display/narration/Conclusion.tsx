@@ -45,7 +45,7 @@ export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
   const outcome = conclusion ? null : whatIf
   useFlag(useIsQuestionInBand, question !== undefined)
   useFlag(useIsStatusTold, outcome?.tellsStatus === true)
-  const violation = headlines().find(({ t }) => t <= playhead())
+  const violation = useAtPlayhead(() => headlines().find(({ t }) => t <= playhead()))
   const claim = outcome?.claim ?? violation?.claim
   const tellsViolation = outcome ? outcome.claim !== undefined : conclusion === null
   const change = outcome && `${runName ? `${runName} · ` : ''}${keepUnitsWithNumbers(text(outcome.says))}`

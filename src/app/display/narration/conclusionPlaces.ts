@@ -7,5 +7,8 @@ export const useIsQuestionInBand = create<boolean>()(() => false)
 /** True while the conclusion offers “Your turn”. */
 export const useIsTurnOffered = create<boolean>()(() => false)
 
-/** The place that the tool band of a narrow stage keeps for the conclusion's buttons. */
+/** Where a narrow screen has room for the conclusion's buttons: its tool band, or an embed's header. */
 export const useButtonSlot = create<{ readonly slot: HTMLElement | null }>()(() => ({ slot: null }))
+
+/** The `ref` of that place. */
+export const offerButtonSlot = (slot: HTMLElement | null): void => useButtonSlot.setState({ slot })

@@ -7,13 +7,13 @@ import { ToolBar } from '../../../view/input/tools/ToolBar.tsx'
 import { ToolHint } from '../../../view/input/tools/ToolHint.tsx'
 import type { ToolKind } from '../../../view/input/tools/toolset.ts'
 import { useSize } from '../../../view/useSize.ts'
-import { useButtonSlot } from '../../display/narration/conclusionPlaces.ts'
+import { offerButtonSlot } from '../../display/narration/conclusionPlaces.ts'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import type { StageView } from '../../ui/state/uiStore.ts'
 import { RequestButton } from '../requests/RequestButton.tsx'
+import { OpenQuestion } from '../situations/OpenQuestion.tsx'
 import { LastEditToast } from './lastEdit/LastEditToast.tsx'
-import { OpenQuestion } from './OpenQuestion.tsx'
 import css from './ToolBand.module.css'
 import { useToolControls } from './useToolControls.ts'
 import { ViewSwitch } from './ViewSwitch.tsx'
@@ -37,7 +37,6 @@ const TOOLS_AND_REQUEST_PX = 800
 
 /** Up to this width in px, the caption's band has no room for a conclusion's buttons, which take the hint's place. */
 const NARROW_PX = 736
-const offerSlot = (slot: HTMLElement | null) => useButtonSlot.setState({ slot })
 
 export function ToolBand({ view, views }: Props) {
   const controls = useToolControls()
@@ -64,9 +63,9 @@ export function ToolBand({ view, views }: Props) {
       <div className={css.hintRow}>
         <div className={css.hint}>
           {tools && <ToolOptions hoveredTool={hoveredTool} />}
-          {isLab && <OpenQuestion />}
+          {isLab && <OpenQuestion replacesHint />}
           <LastEditToast />
-          {isLab && width <= NARROW_PX && <div ref={offerSlot} className={css.slot} data-button-slot />}
+          {isLab && width <= NARROW_PX && <div ref={offerButtonSlot} className={css.slot} data-button-slot />}
         </div>
         {!isRequestBesideTools && <RequestButton />}
       </div>

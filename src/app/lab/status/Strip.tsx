@@ -14,6 +14,7 @@ import { StatusCard } from '../../display/status/StatusCard.tsx'
 import { useHasCard, useOwnEditCount } from '../../display/status/statusStore.ts'
 import { statusTexts } from '../../display/status/texts.ts'
 import { useCardStep } from '../../display/status/useCardStep.ts'
+import { useSideways } from '../../ui/browser/useMedia.ts'
 import { useRefit } from '../../ui/browser/useRefit.ts'
 import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
@@ -21,6 +22,7 @@ import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useViolation } from '../claims/useViolation.ts'
 import { RequestLine } from '../ownRequest/RequestLine.tsx'
+import { OpenQuestion } from '../situations/OpenQuestion.tsx'
 import { StartAgainButton } from '../situations/StartAgainButton.tsx'
 import { Prompt } from './Prompt.tsx'
 import { ReturnButton } from './ReturnButton.tsx'
@@ -46,6 +48,7 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
   const hasNote = useCardStep(violation !== undefined) !== null
   const suggestion = useSession(suggestionOf)
   const hasYourTurn = useScreenHas('yourTurn')
+  const isSideways = useSideways()
   const events = useWhatIfEvents(pattern)
   const hasMore = hasCard && (hasNote || events.length > 0 || (hasYourTurn && suggestion !== undefined))
   const runTitle = useSideNames().open
@@ -85,6 +88,7 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
           ) : (
             <Prompt idleText={idleText} />
           )}
+          {isSideways && hasYourTurn && !isUnfolded && <OpenQuestion />}
           <RequestLine layout={hasCard ? 'brief' : 'panel'} />
           {isUnfolded && hasYourTurn && suggestion && (
             <p className={css.suggestion}>{`${narrationTexts[m.language].tryThis} ${suggestion[m.language]}`}</p>

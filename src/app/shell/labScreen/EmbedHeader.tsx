@@ -7,6 +7,7 @@ import { openedRunOf } from '../../../session/origin.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Icon } from '../../../view/icons.tsx'
+import { offerButtonSlot } from '../../display/narration/conclusionPlaces.ts'
 import { useWording } from '../../display/narration/useWording.ts'
 import { RequestButton } from '../../lab/requests/RequestButton.tsx'
 import { useMedia } from '../../ui/browser/useMedia.ts'
@@ -43,6 +44,7 @@ export function EmbedHeader({ pattern, run, invites }: Props) {
   const texts = useTexts(headerTexts)
   const { nodes, sentenceNameOf } = useWording()
   const isTouch = useMedia('(pointer: coarse)')
+  const isNarrow = useMedia('(max-width: 34rem)')
   const title = useSession(({ opening }) => opening.excerpt?.title)
   const hidden = useSession(({ comparison }) => comparison?.pair?.twin?.hides)
   const opened = useSession(({ past }) => openedRunOf(run, past))
@@ -66,6 +68,9 @@ export function EmbedHeader({ pattern, run, invites }: Props) {
               {!isTouch && <span className={css.keyboard}>{texts.keyboard}</span>}
             </span>
           </p>
+        )}
+        {invites && isNarrow && hasOwnFault && title === undefined && (
+          <div ref={offerButtonSlot} className={css.slot} />
         )}
       </div>
       {invites && <RequestButton />}

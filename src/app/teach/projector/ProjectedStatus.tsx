@@ -14,6 +14,7 @@ import { useViolation } from '../../lab/claims/useViolation.ts'
 import { RequestLine } from '../../lab/ownRequest/RequestLine.tsx'
 import { useLatestSetting } from '../../lab/parameters/latestSetting.ts'
 import { SettingAnswer } from '../../lab/parameters/SettingAnswer.tsx'
+import { OpenQuestion } from '../../lab/situations/OpenQuestion.tsx'
 import { useChangeDescriber } from '../../lab/situations/useChangeDescriber.ts'
 import { ReturnButton } from '../../lab/status/ReturnButton.tsx'
 import { takeStep } from '../../lab/status/takeStep.ts'
@@ -47,6 +48,7 @@ export function ProjectedStatus({ pattern, run, place }: Props) {
     <>
       <header>
         <h2 id={headingId}>{whatIf || !hasCard ? m.walkthrough.whatIf : title}</h2>
+        {place !== 'task' && !whatIf && <OpenQuestion />}
         {place !== 'task' && <ChangedSettings pattern={pattern} run={run} />}
         {place !== 'task' && !whatIf && setting && <SettingAnswer {...setting} />}
         {ownLines && <p>{ownLines}</p>}

@@ -8,8 +8,8 @@ import type { NodeSpec } from '../../../../sim/model.ts'
 import { actionsOf } from '../../../../sim/operatorActions.ts'
 import type { NodeSnapshot } from '../../../../sim/replay/nodeSnapshot.ts'
 import { createLabeller } from '../../../../view/statechart/labeller.ts'
+import { useWording } from '../../../display/narration/useWording.ts'
 import { useMessages, useText, useTexts } from '../../../ui/i18n/messages.ts'
-import { useNodeNames } from '../../../ui/i18n/useNodeNames.ts'
 import { detailTexts } from '../detailTexts.ts'
 import { indexStateChanges, lastStateChange } from '../indexes/stateChanges.ts'
 import { useTraceIndex } from '../indexes/useTraceIndex.ts'
@@ -34,7 +34,7 @@ export function StatechartSection({ pattern, spec, role, machine, node, eventCou
   const m = useMessages()
   const details = useTexts(detailTexts)
   const text = useText()
-  const nameOf = useNodeNames()
+  const { sentenceNameOf } = useWording()
   const chart = statechartOf(machine)
   const labeller = useMemo(
     () =>
@@ -49,7 +49,7 @@ export function StatechartSection({ pattern, spec, role, machine, node, eventCou
   const index = useTraceIndex(useMemo(() => indexStateChanges(spec.id, chart), [spec.id, chart]))
   const last = useLastTransition(chart, lastStateChange(index, eventCount))
   const coverage = useCoverage(pattern.card.id, spec.role, chart, t)
-  const name = details.statechart(nameOf(spec.id))
+  const name = details.statechart(sentenceNameOf(spec.id))
   return (
     <StatechartFigure
       heading={text(role.title)}

@@ -5,20 +5,22 @@ import { suggestionOf } from '../../../session/suggestion.ts'
 import { useIsQuestionInBand } from '../../display/narration/conclusionPlaces.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import { useText } from '../../ui/i18n/messages.ts'
+import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
-import css from './ToolBand.module.css'
+import css from './Situation.module.css'
 
-export function OpenQuestion() {
+/** With `replacesHint`, it gives way to the hint of a tool that has not been used yet. */
+export function OpenQuestion({ replacesHint = false }: { readonly replacesHint?: boolean }) {
   const text = useText()
   const question = useSession(suggestionOf)
   const isStarted = useSession(({ origin }) => origin?.isEdited && !origin.situation.yourTurn)
   const compact = useCompact()
-  const isInPanel = useUiStore(({ leftOpen, leftTab }) => !compact && leftOpen && leftTab === 'lab')
+  const hasPanels = useScreenHas('panels')
+  const isInPanel = useUiStore(({ leftOpen, leftTab }) => hasPanels && !compact && leftOpen && leftTab === 'lab')
   const isInBand = useIsQuestionInBand()
-  // A tool needs its hint until it has been used.
   const past = useSession((session) => session.past)
   const usedTool = useMemo(() => useUiStore.getState().tool.kind, [past])
-  const needsHint = useUiStore(({ tool }) => tool.kind !== 'select' && tool.kind !== usedTool)
+  const needsHint = useUiStore(({ tool }) => replacesHint && tool.kind !== 'select' && tool.kind !== usedTool)
   if (!question || !isStarted || isInPanel || isInBand || needsHint) return null
   return (
     <p className={css.question} data-question>
