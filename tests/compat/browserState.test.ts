@@ -10,6 +10,7 @@ import state1_3_0 from './browserState/1.3.0.json' with { type: 'json' }
 import state1_4_0 from './browserState/1.4.0.json' with { type: 'json' }
 import state1_5_0 from './browserState/1.5.0.json' with { type: 'json' }
 import state1_6_0 from './browserState/1.6.0.json' with { type: 'json' }
+import state1_7_0 from './browserState/1.7.0.json' with { type: 'json' }
 import state5a7d3795 from './browserState/5a7d3795.json' with { type: 'json' }
 import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
@@ -231,7 +232,20 @@ test('the run of a curve’s point in 1.6.0 opens with its title, on its result'
   })
 })
 
-const historyEntries = [state1_0_0, state1_1_0, state1_2_0, state5a7d3795, state1_4_0, state1_5_0, state1_6_0]
+test('a statechart that was folded in 1.7.0 stays folded', async () => {
+  expect((await openTab(state1_7_0)).readPanelChoices().writtenChartOpen).toBe(false)
+})
+
+const historyEntries = [
+  state1_0_0,
+  state1_1_0,
+  state1_2_0,
+  state5a7d3795,
+  state1_4_0,
+  state1_5_0,
+  state1_6_0,
+  state1_7_0,
+]
   .flatMap(({ sessionStorage }) => Object.entries<string>(sessionStorage))
   .filter(([key]) => key.startsWith('faultline.entry.'))
 
