@@ -94,12 +94,12 @@ export function tearOfDivide(
 
 /**
  * Returns the tear along a line, with a gap for each open link. A gap narrows, by up to half, if that keeps a blocked link
- * torn. Crossings are in px from the line's start.
+ * torn. Crossings are in px from the line's start, and `reach` is half of a gap's width.
  */
-export function tearAlong(line: Route, { blocked, open }: Crossings<number>): Tear {
+export function tearAlong(line: Route, { blocked, open }: Crossings<number>, reach = GAP.reach): Tear {
   const edgeOfGap = (at: number, direction: 1 | -1) => {
     const rooms = blocked.map((other) => direction * (other - at) - GAP.shortestPiece / 2)
-    return at + direction * Math.min(GAP.reach, ...rooms.filter((room) => room >= GAP.reach / 2))
+    return at + direction * Math.min(reach, ...rooms.filter((room) => room >= reach / 2))
   }
   const gaps = sort(open.filter((at) => at > 0 && at < line.length))
   const starts = [0, ...gaps.map((at) => edgeOfGap(at, 1))]
