@@ -40,7 +40,8 @@ export interface StatechartProps {
   readonly onSelect: (id: string | null) => void
 }
 
-const ARROW_STEPS: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowLeft: -1, ArrowDown: 1, ArrowRight: 1 }
+/** The keys that move the focus between states. The other two arrows step through time. */
+const ARROW_STEPS: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1 }
 
 export const Statechart = memo(function Statechart(props: StatechartProps) {
   const {

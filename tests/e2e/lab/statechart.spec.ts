@@ -56,6 +56,7 @@ test('a Raft node steps from follower to leader and back, in the pattern’s wor
   await expect(current).toHaveAccessibleName(/^leader/)
   await expect(dialog).toContainText(/n4 wins 3 of 5 votes.*candidate → leader/)
   await expect(drawing).not.toContainText('AppendEntries')
+  await current.click()
   await page.keyboard.press('ArrowRight')
   await expect(current).toHaveAccessibleName(/^follower/)
   await expect(drawing).toContainText('AppendEntries')
@@ -66,9 +67,16 @@ test('a Raft node steps from follower to leader and back, in the pattern’s wor
   await expect(current).not.toHaveAccessibleName(/^candidate/)
 })
 
+test('a candidate’s new attempt has its sentence', async ({ page }) => {
+  const { dialog, next } = await enlarge(page, '#/leader-election?do=partition+n4,n5+|+n1,n2,n3+at+1s&at=1s', 'n5')
+  await next.click()
+  await next.click()
+  await expect(dialog).toContainText(/so it starts another election.*candidate → candidate/)
+})
+
 test('a selected state lists the transitions that are not drawn, with their coverage', async ({ page }) => {
   const { dialog, drawing, current, playhead } = await enlarge(page, ELECTION, 'n4')
-  await current.press('ArrowRight')
+  await current.press('ArrowDown')
   await drawing.getByRole('button', { name: /^leader/ }).press('Enter')
   await dialog.getByText('Coverage', { exact: true }).press('Enter')
   const table = dialog.getByRole('table')
@@ -85,8 +93,10 @@ test('the steps follow the saga that was picked', async ({ page }) => {
     'orchestrator',
   )
   for (const name of ['#1', '#2']) await dialog.getByRole('radio', { name }).check()
-  await next.click()
-  await next.click()
+  for (const told of [/running/, /running → running.*Stock/, /running → running.*Payment/, /running → completed/]) {
+    await next.click()
+    await expect(dialog.locator('[aria-live]')).toContainText(told)
+  }
   await expect(dialog).toHaveAccessibleName('Saga #2')
   await expect(current).toHaveAccessibleName(/^completed/)
   await expect(next).toBeDisabled()

@@ -146,8 +146,12 @@ export const orchestratorFields = shownFields(({ byPhase }: Context) => ({
 
 /** Returns the sagas that one of the orchestrator's trace events mentions, each with its phase. */
 export function phasesIn(event: TraceEvent<SagaTrace>): readonly (readonly [saga: number, phase: string])[] {
-  if (event.type === 'message.sent' && event.message.type === 'result')
-    return [[event.message.saga, event.message.outcome]]
+  if (event.type === 'message.sent') {
+    const { message } = event
+    if (message.type === 'result') return [[message.saga, message.outcome]]
+    if (message.type === 'execute') return [[message.saga, 'executing']]
+    if (message.type === 'compensate') return [[message.saga, 'compensating']]
+  }
   if (event.type !== 'node.context') return []
   const { underWay = [], rollingBack = [], needsHuman = [] } = orchestratorFields.changedBy(event)
   const byPhase: Context['byPhase'] = { executing: underWay, compensating: rollingBack, stuck: needsHuman }

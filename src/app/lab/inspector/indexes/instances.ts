@@ -1,5 +1,7 @@
 // An index of the statechart instances that a node runs, such as the sagas of an orchestrator.
 import type { Instances } from '../../../../pattern-api/role.ts'
+import { forcesReentry, stimulusOf } from '../../../../sim/machine/inferTransitions.ts'
+import { statechartOf } from '../../../../sim/machine/statechart.ts'
 import { countBefore, createIncrementalReader } from '../../../../sim/replay/incrementalReader.ts'
 import type { StateChange } from './stateChanges.ts'
 
@@ -13,28 +15,35 @@ interface InstanceIndex {
   readonly ids: number[]
   /** The last change of each of the most recently changed instances, newest first. */
   readonly recent: (readonly InstanceChange[])[]
-  readonly states: Map<number, string>
+  /** The last change of every instance. */
+  readonly latest: Map<number, InstanceChange>
 }
 
 const MAX_RECENT = 4
 
-export function indexInstances(node: string, { statesIn }: Pick<Instances, 'statesIn'>) {
+/** Indexes the instances' changes of state. A re-entry is inferred from a message that its trigger makes the node send. */
+export function indexInstances(node: string, { machine, statesIn }: Pick<Instances, 'machine' | 'statesIn'>) {
+  const chart = statechartOf(machine)
   return createIncrementalReader<InstanceIndex>(
-    () => ({ ids: [], recent: [], states: new Map() }),
-    ({ ids, recent, states }, event, id) => {
+    () => ({ ids: [], recent: [], latest: new Map() }),
+    ({ ids, recent, latest }, event, id, events) => {
       if ((event.type === 'message.sent' ? event.from : 'node' in event && event.node) !== node) return
       if (event.type === 'node.crashed') {
-        states.clear()
+        latest.clear()
         ids.push(id)
         recent.push([])
       }
+      const { t, cause } = event
+      const stimulus = event.type === 'message.sent' && cause !== undefined && stimulusOf(events.at(cause))
       for (const [instance, state] of statesIn(event)) {
-        const previous = states.get(instance) ?? null
-        if (state === previous) continue
-        states.set(instance, state)
-        const others = (recent.at(-1) ?? []).filter((change) => change.instance !== instance)
+        const last = latest.get(instance)
+        const isReentry = stimulus && cause !== last?.cause && forcesReentry(chart, state, stimulus)
+        if (state === last?.state && !isReentry) continue
+        const change = { instance, previous: last?.state ?? null, state, t, cause }
+        latest.set(instance, change)
+        const others = (recent.at(-1) ?? []).filter((other) => other.instance !== instance)
         ids.push(id)
-        recent.push([{ instance, previous, state, t: event.t, cause: event.cause }, ...others].slice(0, MAX_RECENT))
+        recent.push([change, ...others].slice(0, MAX_RECENT))
       }
     },
   )

@@ -36,7 +36,10 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
   const details = useTexts(detailTexts)
   const wording = useWording()
   const { stateChange, cause } = last
-  const caption = useAtPlayhead(() => stateChange && nodeCaptionAt(spec.id, stateChange.t))
+  // A write to disk can come between a trigger and the event that reveals its transition.
+  const caption = useAtPlayhead(
+    () => stateChange && (nodeCaptionAt(spec.id, stateChange.t) ?? (cause && nodeCaptionAt(spec.id, cause.t))),
+  )
   if (!stateChange) return null
   const stateTitle = (path: string) => {
     const state = chart.states.find((candidate) => candidate.path === path)
