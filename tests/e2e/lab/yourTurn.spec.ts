@@ -62,6 +62,17 @@ test('the user’s fault stops the script, and each change can be taken back', a
   await expect(lab.panel.getByRole('heading', { name: 'Try this' })).toBeVisible()
 })
 
+test('an unedited situation that ends broken offers its repair', async ({ page }) => {
+  const lab = labOf(page)
+  await lab.open('#/two-phase-commit?situation=commit-then-block&at=1s')
+  const repair = lab.panel.getByRole('button', { name: 'Restart the coordinator' })
+  await expect(repair).toHaveCount(0)
+  await page.keyboard.press('End')
+  await expect(page.getByRole('main').getByText('The run ends with the system stopped.')).toBeVisible()
+  await repair.click()
+  await expect(lab.panel.getByRole('heading', { name: 'Working' })).toBeVisible()
+})
+
 test('a question that overflows the band stays in the side panel, with its button', async ({ page }) => {
   const lab = labOf(page)
   const question = /Crash the Stock service/

@@ -6,6 +6,7 @@ import { isServing } from '../../../pattern-api/status.ts'
 import { isTask } from '../../../runs/isTask.ts'
 import { changedParameters } from '../../../session/branches/runDiff.ts'
 import { openedRunOf } from '../../../session/origin.ts'
+import { usePlayback } from '../../../session/playback/playback.ts'
 import { selectApprovedRun } from '../../../session/programs/approval.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
@@ -40,6 +41,7 @@ export function StatusWatch({ pattern }: { readonly pattern: Pattern }) {
 function useNeedsCard(run: Run | null, hasFault: boolean): boolean {
   const isLab = useScreenHas('panels')
   const answersAuthor = useScreenHas('authorsStatus')
+  const hasEnded = usePlayback(({ concluded }) => concluded === 'end')
   // An exercise has its checks, and a design its weak points.
   const hasOwnVerdict = useUiStore(({ leftTab, mobilePanel, designTab }) =>
     run?.design ? designTab !== 'run' : run?.exercise !== undefined && (mobilePanel ?? leftTab) !== 'lab',
@@ -49,8 +51,8 @@ function useNeedsCard(run: Run | null, hasFault: boolean): boolean {
     if (!run || status === 'failed' || (run.challenge !== undefined && isUntouched)) return false
     // Only the lab has the panels that show a verdict, or the differences of a comparison.
     if (isLab && (hasOwnVerdict || (comparison && !comparison.pair))) return false
-    // An unedited situation keeps its own texts. Outside the lab, they are not there to answer an edit that has led to it.
-    if (origin?.isEdited === false && (isLab || isUntouched)) return false
+    // An unedited situation keeps its own texts until it ends. Outside the lab, they are not there to answer an edit that has led to it.
+    if (origin?.isEdited === false && (isLab ? !hasEnded : isUntouched)) return false
     if (hasFault) return isLab || (answersAuthor && !comparison) || !isUntouched
     const opened = openedRunOf(run, past)
     return opened.variant !== run.variant || changedParameters(opened, run).length > 0
