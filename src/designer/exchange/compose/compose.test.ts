@@ -390,6 +390,8 @@ describe('a worker', () => {
     ],
     ['build: ., image: shop:web', 'build: ., image: shop:jobs', true],
     ['build: ., image: shop:latest', 'image: shop', true],
+    ['build: ., image: shop:web', 'build: { context: ., dockerfile: Dockerfile.jobs }, image: shop:jobs', true],
+    ['build: ., image: shop:web', 'build: { context: ., dockerfile: mail/Dockerfile }, image: shop:mail', false],
   ])('uses the database of an application with {%s}, if it has {%s}: %s', (web, jobs, isShared) => {
     const { wiring } = withQueue(
       `admin: { ${web} }`,
@@ -585,6 +587,19 @@ describe('settings that services share', () => {
     expect(behind('app').wiring).not.toContain('edge > pdf')
     expect(behind('app').notes).toContain('edge → pdf: This address was ignored')
     expect(behind('app, pdf').wiring).toContain('edge > pdf')
+  })
+
+  test('make no service public beside the one that is labelled for Traefik', () => {
+    const shared = 'environment: [PDF_URL=http://pdf]'
+    const { wiring, notes } = imported(
+      compose(
+        `edge: { image: traefik, ports: [80], ${shared} }`,
+        `app: { labels: [traefik.enable=true], ${shared} }`,
+        'pdf:',
+      ),
+    )
+    expect(wiring.filter((line) => line.startsWith('edge'))).toEqual(['edge > app'])
+    expect(notes).toContain('edge → pdf: This address was ignored')
   })
 
   test('get a note where the address of a caller is ignored', () => {

@@ -12,8 +12,8 @@ export interface ComposeService {
   readonly image: string
   /** The folder, the Dockerfile and the stage from which it is built. */
   readonly build: string
-  /** What identifies its program: its image's name, its folder with its Dockerfile, and its stage. Each may be empty. */
-  readonly code: Readonly<Record<'image' | 'source' | 'stage', string>>
+  /** What identifies its program: its image's name, the folder of its build, and its Dockerfile and stage there. */
+  readonly code: Readonly<Record<'image' | 'folder' | 'recipe', string>>
   readonly command: string
   readonly profiles: readonly string[]
   /** Such as `host`, `none` or `service:vpn`. If there is one, it replaces the networks. */
@@ -86,8 +86,11 @@ function layersOf(name: string, definitions: Fields, seen: readonly string[]): F
   return [...layersOf(service, definitions, [...seen, name]), own]
 }
 
-/** `./api/ Dockerfile` and `api` are the same build. */
-const DEFAULT_BUILD_PARTS = /(?<!\S)(?:(?:\.|(?:\.\/)?Dockerfile)(?!\S)|\.\/)|\/(?!\S)/g
+/** Returns where a service is built, in one spelling: `./api/` with `Dockerfile`, and `api`, are the same build. */
+function locateBuild(context: string, dockerfile: string, target: string) {
+  const path = `${context}/${dockerfile || 'Dockerfile'}`.split('/').filter((part) => part !== '' && part !== '.')
+  return { folder: `/${path.slice(0, -1).join('/')}`, recipe: `${path.at(-1)} ${target}` }
+}
 
 function readService(name: string, layers: readonly Fields[], declaredNetworks: Fields): ComposeService {
   const fields: Fields = Object.assign({}, ...layers)
@@ -101,14 +104,14 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
   const { context = fields.build, dockerfile, target } = fieldsOf(fields.build)
   const imageName = textOf(fields.image).replace(/@.*|:[^/]*$/g, '')
   const image = fields.build ? '' : imageName
-  const source = listOf([context, dockerfile]).join(' ').replace(DEFAULT_BUILD_PARTS, '').trim()
+  const { folder, recipe } = locateBuild(textOf(context), textOf(dockerfile), textOf(target))
   const build = listOf([context, dockerfile, target]).join(' ').trim()
   const links = merged('links').map(([link]) => link.toLowerCase().split(':'))
   return {
     name,
     image,
     build,
-    code: { image: imageName, source: fields.build ? `/${source}` : '', stage: textOf(target) },
+    code: { image: imageName, folder: fields.build ? folder : '', recipe },
     profiles: listOf(fields.profiles),
     networkMode: textOf(fields.network_mode),
     networks: (networks.length > 0 ? networks : ['default']).map(

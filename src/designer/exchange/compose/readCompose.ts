@@ -97,7 +97,8 @@ function findUses(from: ComposeService, all: readonly ComposeService[], own: rea
   const stated = others.filter((to) => own.includes(to) || from.dependencies.includes(to.name))
   const addressed = addressedBy(from, others)
   const forwards = isProxy(from) && !stated.every(isStore)
-  const listsBackends = forwards && stated.some((to) => from.dependencies.includes(to.name) && !isStore(to))
+  const isListed = (to: ComposeService) => from.dependencies.includes(to.name) || isLabelledFor(from, to)
+  const listsBackends = forwards && stated.some((to) => isListed(to) && !isStore(to))
   function whyIgnored(to: ComposeService): LocalizedText | undefined {
     if (isLabelledFor(to, from)) return texts.addressOfCaller
     if (stated.includes(to)) return undefined

@@ -28,10 +28,10 @@ export function borrowedBy(worker: ComposeService, all: readonly ComposeService[
   return { applications, stores }
 }
 
-/** True for the same build, or for one image that is not built from two sources. */
+/** True for the same build, or for one image that is not built from two folders. */
 function runSameCode({ code: a }: ComposeService, { code: b }: ComposeService): boolean {
   const isSameImage = a.image !== '' && a.image === b.image
-  return a.source && b.source ? a.source === b.source && (a.stage === b.stage || isSameImage) : isSameImage
+  return a.folder && b.folder ? a.folder === b.folder && (a.recipe === b.recipe || isSameImage) : isSameImage
 }
 
 /** A queue comes first, and a Redis that is called a cache last. */
