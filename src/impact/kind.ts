@@ -34,6 +34,8 @@ export interface Period {
 
 /** An outage is a second in which several requests are sent and none succeeds. */
 const OUTAGE = { duration: US_PER_S, sent: 2 }
+/** Fewer successes than this can be lost to any small change of timing. */
+const FEW_SUCCESSES = 10
 /** Any fault shifts the network's random delays, which changes a latency by at most this much. */
 const SLOW = { ratio: 1.25, margin: 10 * US_PER_MS }
 
@@ -62,7 +64,7 @@ export function kindOf(run: Period, healthy: Period, unsent: number): ImpactKind
   const isSlower = requests.median > slowAfter(usual.median) || requests.slowest > slowAfter(usual.slowest)
   // An overloaded system ends `stopped` without the faults too, but may serve requests until then.
   const isWorseOff =
-    healthy.status.level !== 'stopped' || (requests.counts.succeeded === 0 && usual.counts.succeeded > 0)
+    healthy.status.level !== 'stopped' || (requests.counts.succeeded === 0 && usual.counts.succeeded >= FEW_SUCCESSES)
 
   if (status.level === 'stopped' && isWorseOff) return 'down'
   if (status.kind === 'partly-down') return status.kind

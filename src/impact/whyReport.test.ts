@@ -53,6 +53,7 @@ test.each([
   ['crash store at 2s', 'down'],
   ['delay +1ms on * from 2s', 'unnoticed'],
   ['delay +100ms on * from 1s to 3s', 'unnoticed'],
+  ['delay +20ms on * from 2980ms', 'unnoticed'],
   ['crash store at 6s', 'unnoticed'],
 ])('in a database that its load stops after 3 s, “%s” is %s', { tags: 'long' }, async (line, kind) => {
   const impact = await reportImpact(...(await runOf('write-ahead-log', [line], 10, { requestRate: 150 })))

@@ -202,7 +202,7 @@ export function describeOutage(design: Design, outage: Outage): LocalizedText {
 }
 
 export const exceptTheLast = ({ en, fr }: LocalizedText): LocalizedText => ({
-  en: `${en}, except the last few, which succeed once it has ended`,
+  en: `${en}, except the last ones, which succeed once it has ended`,
   fr: `${fr}, sauf les dernières, qui aboutissent une fois la panne terminée`,
 })
 

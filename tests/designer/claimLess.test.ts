@@ -188,7 +188,7 @@ describe('a single server, whose objective tolerates an outage', () => {
   })
 
   test.each<[Fault, string]>([
-    [crash('db'), ', except the last few, which succeed once it has ended'],
+    [crash('db'), ', except the last ones, which succeed once it has ended'],
     [crash('web'), ''],
     [{ component: 'web', kind: 'kill' }, ''],
   ])('loses all its requests under %o%s', async (fault, exception) => {

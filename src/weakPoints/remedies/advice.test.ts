@@ -124,7 +124,7 @@ describe('the advice of an engineer', { tags: 'long' }, () => {
     // The last requests arrive after the repair, and are left out.
     expect(losses.missed).toBe(losses.requests)
     expect(outage?.text.en).toBe(
-      'All requests fail or are late during the fault, except the last few, which succeed once it has ended.',
+      'All requests fail or are late during the fault, except the last ones, which succeed once it has ended.',
     )
   })
 

@@ -58,6 +58,7 @@ test.each([
   ['twoChoices', 4, 'slow s1 x4', /^degraded: Server 1 is 4 times slower\./],
   ['weightedRoundRobin', 4, 'slow s4 x4', /^degraded: Server 4 is 4 times slower\./],
   ['leastConnections', 4, 'traffic x5', /^degraded: The servers get more requests than they can handle\./],
+  ['weightedRoundRobin', 4, 'traffic x5', /^degraded: The servers get more requests than they can handle\./],
   ['roundRobin', 4, 'slow s1 x4', /only 33 of 38 requests a second/],
   ['twoChoices', 1, 'slow s1 x4', /only 33 of 150 requests a second/],
 ])('%s over %i servers, under “%s”, quotes a share only if it is even', async (variant, servers, fault, status) => {
@@ -65,6 +66,13 @@ test.each([
   expect(
     await endOf({ pattern: 'load-balancing', variant, parameters, interventions: [`${fault} from 1s`], until: '3s' }),
   ).toMatch(status)
+})
+
+test.each([
+  ['leastConnections', ['slow s3 x2 from 2s', 'traffic x20 from 2s'], /half speed, and the servers get more requests/],
+  ['weightedRoundRobin', ['crash s1 at 0s', 'traffic x20 from 5s'], /only \d+ of \d+ requests a second/],
+])('%s names the overload under %j', async (variant, interventions, status) => {
+  expect(await endOf({ pattern: 'load-balancing', variant, interventions, until: '8s' })).toMatch(status)
 })
 
 test.each([
@@ -83,6 +91,18 @@ test.each([
   [['do breaker forceOpen at 1s', 'crash service at 2s', 'do breaker reset at 11.9s'], 'is closed again'],
 ])('after %j, the breaker %s', async (interventions, state) => {
   expect(await endOf({ pattern: 'circuit-breaker', variant: 'rate', interventions, until: '12s' })).toContain(state)
+})
+
+test('the end of a fault does not undo the breaker’s closing', async () => {
+  const interventions = ['fail 15% at service from 0s to 40s', 'fail 75% at service from 20s to 26s']
+  expect(await endOf({ pattern: 'circuit-breaker', variant: 'adaptive', interventions, until: '28s' })).toContain(
+    'is closed again',
+  )
+})
+
+test('a watermark that has not started is ahead of nothing', async () => {
+  const interventions = ['skew s1 -10s at 0s', 'crash s2 at 5s']
+  expect(await endOf({ pattern: 'stream-windows', interventions, until: '6s' })).toContain('holds back the watermark')
 })
 
 test.each([

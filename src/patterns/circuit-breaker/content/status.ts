@@ -5,11 +5,11 @@ import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.t
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findBrokenPath, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { sinceLatestAction } from '../../../pattern-parts/status/statusFolds.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import { describeCapacity, diagnoseRoute, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import type { BreakerSettings } from '../parameters.ts'
@@ -20,12 +20,14 @@ import type { BreakerTrace } from '../protocol/trace.ts'
 
 type Now = Present<boolean, BreakerTrace>
 
-/** True if the breaker has closed again since the latest fault, repair or operator's action. */
-const reclosedFold = sinceLatestAction<boolean, BreakerTrace>({
+/** True if the breaker has closed again since the latest fault, repair or operator's action began. */
+const reclosedFold: TraceFold<boolean, BreakerTrace> = {
   start: false,
-  next: (before, event) =>
-    event.type === 'node.state' && event.node === 'breaker' ? event.state === 'closed' : before,
-})
+  next(before, event) {
+    if (event.type === 'intervention' && !event.text.startsWith('ask ')) return false
+    return event.type === 'node.state' && event.node === 'breaker' ? event.state === 'closed' : before
+  },
+}
 
 /** These leave room for the count of the requests. */
 const STATES: Readonly<Record<string, LocalizedText>> = {

@@ -20,7 +20,7 @@ import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
-import type { LoadBalancingSettings } from '../parameters.ts'
+import { type LoadBalancingSettings, weightOf } from '../parameters.ts'
 import { FAILOVER_TIMEOUT_MS, PRIMARY, STANDBY } from '../protocol/failover.ts'
 import { balancerFields } from '../protocol/routing.ts'
 import { CHECK_MS, serversOf } from '../protocol/servers.ts'
@@ -153,12 +153,13 @@ function statusOf(present: Now, settings: LoadBalancingSettings, variant: string
     )
   }
   const alive = able.filter((server) => used.includes(server))
-  const isShareEven = variant === 'roundRobin' || used.length === 1
+  const isAllOverloaded = alive.every((server) => troubleOf(server, 1 / used.length)?.symptom === 'overload')
   const troubles = alive.map((server) => {
     const trouble = troubleOf(server, 1 / used.length)
     // The words for an overload quote the server's share.
-    if (isShareEven || trouble?.symptom !== 'overload') return trouble
-    return { ...trouble, cause: troubleOf(server)?.cause ?? OVERLOADED }
+    if (trouble?.symptom !== 'overload' || isShareEven(used, settings, variant)) return trouble
+    const own = troubleOf(server)?.cause
+    return { ...trouble, cause: joinClauses([own, (isAllOverloaded || !own) && OVERLOADED]) }
   })
   const level = !front && !database && troubles.includes(undefined) ? 'degraded' : null
   const trouble = worstOf([front, ...troubles, database])
@@ -192,6 +193,12 @@ function statusOf(present: Now, settings: LoadBalancingSettings, variant: string
         `@${STANDBY} a pris le relais et envoie les requêtes à ${fr}.`,
       )
     : say('working', `@${PRIMARY} sends requests to ${en}.`, `@${PRIMARY} envoie les requêtes à ${fr}.`)
+}
+
+/** True if the algorithm gives each of these servers the same share of the requests. */
+function isShareEven(used: readonly string[], settings: LoadBalancingSettings, variant: string): boolean {
+  const weights = new Set(used.map((server) => weightOf(settings, serversOf(settings).indexOf(server))))
+  return used.length === 1 || variant === 'roundRobin' || (variant === 'weightedRoundRobin' && weights.size === 1)
 }
 
 /** It is fatal only if none of these servers can use the database. */

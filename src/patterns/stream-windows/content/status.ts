@@ -157,7 +157,8 @@ function findSilentSource(present: Now, settings: WindowSettings, isEventTime: b
 function isWatermarkFarAhead({ t, nodes, faults, canSend }: Now, { windowSize }: WindowSettings): boolean {
   const { watermark = 0 } = operatorFields.of(nodes[OPERATOR])
   const clocksUs = SOURCES.filter((id) => canSend(id, OPERATOR)).map((id) => t + (faults.skewUs[id] ?? 0))
-  return (watermark - windowSize) * US_PER_MS > Math.max(...clocksUs)
+  // A source gives no event a negative time.
+  return (watermark - windowSize) * US_PER_MS > Math.max(0, ...clocksUs)
 }
 
 const findSkewed = ({ faults }: Now, nodes: readonly string[]) => nodes.find((id) => faults.skewUs[id])
