@@ -8,6 +8,7 @@ import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import { stepRun } from '../../src/pattern-api/initialRuns.ts'
 import { playableStories } from '../../src/pattern-api/prediction.ts'
 import type { Step, Walkthrough } from '../../src/pattern-api/walkthrough.ts'
+import { checkRun } from '../../src/runs/checkRun.ts'
 import { type RehearsedStep, rehearse } from '../../src/runs/walkthroughs/rehearsal.ts'
 import { sample } from '../tools/level.ts'
 import { findDrawingProblems, VIEWS } from './drawings.ts'
@@ -33,6 +34,8 @@ export function testWalkthroughs(pattern: Pattern, tolerated?: RegExp): void {
 async function expectPlayable(pattern: Pattern, walkthrough: Walkthrough, tolerated?: RegExp): Promise<void> {
   const { steps, problems } = rehearse(pattern, walkthrough)
   expect(problems).toEqual([])
+  // The page refuses to open a run that has one of these problems.
+  expect(steps.flatMap(({ recorded }) => checkRun(recorded.run, pattern))).toEqual([])
   expect(findInvalidStepIds(walkthrough)).toEqual([])
   expect(findOverlongTexts(walkthrough, steps)).toEqual([])
   expect(

@@ -64,7 +64,7 @@ export const slowestDecides: Walkthrough<ScatterGatherSettings, ScatterGatherTra
     {
       id: 'five-leaves',
       run: {
-        parameters: { ...SINGLE_REQUEST, leaves: 5, needed: 4, workers: 1, latency: 2, jitter: 0.1, serviceTime: 3 },
+        parameters: { ...SINGLE_REQUEST, leaves: 5, needed: 4, workers: 1, latency: 2, jitter: 1, serviceTime: 3 },
       },
       fromMs: REQUEST_MS,
       until: isAnswered,
