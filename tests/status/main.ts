@@ -1,16 +1,18 @@
-// `npm run statuses -- [PATTERN…] [--runs 24] [--seed 1] [--sentences] [--tools]`: checks each variant's statuses in random runs,
-// or with `--tools`, after each use of a tool in “Your turn”.
+// `npm run statuses -- [PATTERN…] [--runs 24] [--seed 1]` checks the statuses, and takes `--sentences` or `--tools`.
+// With `--against FOLDER`, it lists what another checkout says differently instead.
+import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
 import { registry } from '../../src/patterns/registry.ts'
-import { loadRecovery } from '../recovery/recovery.ts'
-import { checkTrial } from './checkStatuses.ts'
-import { checkToolUse, listToolTrials } from './checkTools.ts'
-import { loadLevelCheck } from './levelCheck.ts'
-import { drawTrial } from './randomRuns.ts'
-import { createSentenceList } from './sentenceList.ts'
+import { checkPatterns } from './checkPatterns.ts'
+import { openCheckout } from './comparison/checkout.ts'
+import { compareWith } from './comparison/compareWith.ts'
+import { DESIGNS } from './comparison/drawCases.ts'
 
-const PROBLEMS_SHOWN = 5
+function exitWithError({ message }: { readonly message: string }): never {
+  console.error(message)
+  process.exit(2)
+}
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -19,48 +21,19 @@ const { positionals, values } = parseArgs({
     seed: { type: 'string', default: '1' },
     sentences: { type: 'boolean' },
     tools: { type: 'boolean' },
+    against: { type: 'string' },
   },
 })
 const [runs, seed] = [Number(values.runs), Number(values.seed)]
-if (![runs, seed].every(Number.isInteger)) throw new Error('--runs and --seed take whole numbers.')
+if (![runs, seed].every(Number.isInteger)) exitWithError({ message: '--runs and --seed take whole numbers.' })
+const extraIds = values.against === undefined ? [] : [DESIGNS]
+for (const id of positionals)
+  if (!extraIds.includes(id) && !(await loadPattern(id))) exitWithError({ message: `There is no pattern ${id}.` })
+const ids = positionals.length > 0 ? positionals : [...registry.map(({ id }) => id), ...extraIds]
 
-const outcomes: boolean[] = []
-for (const id of positionals.length > 0 ? positionals : registry.map((entry) => entry.id)) {
-  const pattern = await loadPattern(id)
-  if (!pattern) throw new Error(`There is no pattern ${id}.`)
-  const [check, { settings = [] }] = [await loadLevelCheck(id), await loadRecovery(id)]
-  if (values.tools) {
-    for (const trial of listToolTrials(pattern)) {
-      const { text, problems } = checkToolUse(pattern, check, trial)
-      console.log([text.trimEnd(), ...problems.slice(0, 2).map((problem) => `✗ ${problem}`)].join('\n'))
-      if (problems.length > 0) process.exitCode = 1
-    }
-    continue
-  }
-  const sentences = createSentenceList()
-  for (const { id: variant } of pattern.variants) {
-    const results = Array.from({ length: runs }, (_, index) => {
-      const trial = drawTrial(pattern, settings, variant, seed, index, { streamName: check.streamName ?? id })
-      const { history, ...result } = checkTrial(pattern, check, trial)
-      outcomes.push(result.problems.length === 0)
-      sentences.add(history)
-      return result
-    })
-    // A problem with the wording comes back each time that a number changes.
-    const problems = new Map(
-      results.flatMap((result) => result.problems).map((text) => [text.split('\n')[0]?.replace(/\d+/g, ''), text]),
-    )
-    for (const problem of [...problems.values()].slice(0, PROBLEMS_SHOWN)) console.log(`✗ ${problem}`)
-    const checked = results.flatMap((result) => result.checked)
-    const count = (level: string | null) => checked.filter((status) => status.level === level).length
-    const levels = ['working', 'degraded', 'stopped'].map((level) => `${count(level)} ${level}`).join(', ')
-    const fallbacks = checked.filter(({ isFallback }) => isFallback).length
-    console.log(
-      `${id} ${variant}: ${problems.size} problems; ${levels}, ${count(null)} without a level (${fallbacks} by the fallback)`,
-    )
-    if (problems.size > 0) process.exitCode = 1
-  }
-  if (values.sentences) console.log(sentences.format())
+if (values.against === undefined) await checkPatterns(ids, seed, runs, values)
+else {
+  // npm runs its scripts from the project's root, wherever the command was typed.
+  const folder = resolve(process.env.INIT_CWD ?? '.', values.against)
+  await compareWith(await openCheckout(folder).catch(exitWithError), ids, seed, runs)
 }
-if (!values.tools)
-  console.log(`With seed ${seed}, ${outcomes.filter((passed) => !passed).length} of ${outcomes.length} runs fail.`)
