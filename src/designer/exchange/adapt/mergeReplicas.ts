@@ -94,6 +94,7 @@ function twinsOf(box: Box, sketch: Sketch): Box[] {
     (other) =>
       other.kind === box.kind &&
       other.software === box.software &&
+      other.inlineDockerfile === box.inlineDockerfile &&
       stemOf(other) === stem &&
       !other.isExact &&
       // Two queues may each have a “Worker”, and a “Bank” does not make replicas of “Bank A” and “Bank B”.

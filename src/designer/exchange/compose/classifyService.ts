@@ -73,3 +73,11 @@ export function kindOfService(service: ComposeService): Kind {
   if (/worker$/i.test(name) && !service.hasPorts) return 'worker'
   return named === undefined || named === 'client' ? 'service' : named
 }
+
+/** True for the same build, or for one image that is built from one folder at most, or with one tag from one context. */
+export function runSameCode({ code: a }: ComposeService, { code: b }: ComposeService): boolean {
+  const isSameImage = a.image !== '' && a.image === b.image
+  if (!a.folder || !b.folder) return isSameImage
+  if (a.folder === b.folder) return isSameImage || a.recipe === b.recipe
+  return isSameImage && a.tag === b.tag && a.context === b.context
+}

@@ -95,6 +95,23 @@ test('a service inherits from the one that it extends, and Traefik reaches the s
   expect(wiring).toEqual(['Users > edge', 'api > db', 'edge > api'])
 })
 
+test.each([
+  ['image: shop, depends_on: [migrate]', ['web > db']],
+  ['image: shop, depends_on: [seed]', ['web > db']],
+  ['image: shop, depends_on: [migrate, kv]', ['web > kv']],
+  ['image: blog, depends_on: [migrate]', []],
+  ['image: shop, depends_on: [admin]', ['web > admin']],
+])('a service with {%s} uses the stores of a job only if it names none, and shares its program', (fields, calls) => {
+  const { wiring } = imported(`services:
+  web: { ports: [80], ${fields} }
+  admin: { image: shop, ports: [81], depends_on: [db] }
+  migrate: { image: shop, depends_on: [db] }
+  seed: { image: shop, depends_on: [migrate] }
+  db: { image: postgres }
+  kv: { image: redis }`)
+  expect(wiring.filter((line) => line.startsWith('web >'))).toEqual(calls)
+})
+
 test('what cannot be read is reported', () => {
   const { notes, design } = imported(`include: [more.yml]
 services:
@@ -392,6 +409,12 @@ describe('a worker', () => {
     ['build: ., image: shop:latest', 'image: shop', true],
     ['build: ., image: shop:web', 'build: { context: ., dockerfile: Dockerfile.jobs }, image: shop:jobs', true],
     ['build: ., image: shop:web', 'build: { context: ., dockerfile: mail/Dockerfile }, image: shop:mail', false],
+    ['build: ., image: shop', 'build: { context: ., dockerfile: docker/Dockerfile.jobs }, image: shop', true],
+    ['build: ., image: shop', 'build: { dockerfile: docker/Dockerfile }, image: shop:latest', true],
+    ['build: ., image: shop', 'build: { context: docker, dockerfile: Dockerfile.jobs }, image: shop', false],
+    ['build: { dockerfile_inline: FROM node }', 'build: { dockerfile_inline: FROM node }', true],
+    ['build: { dockerfile_inline: FROM node }', 'build: { dockerfile_inline: FROM python }', false],
+    ['build: .', 'build: { dockerfile_inline: FROM python }', false],
   ])('uses the database of an application with {%s}, if it has {%s}: %s', (web, jobs, isShared) => {
     const { wiring } = withQueue(
       `admin: { ${web} }`,
@@ -400,6 +423,34 @@ describe('a worker', () => {
       'db:',
     )
     expect(wiring.includes('worker > db')).toBe(isShared)
+  })
+
+  test.each([
+    ['{ context: ./api }', '{ target: jobs }', true],
+    ['./api', '{ target: jobs }', true],
+    ['{ context: ./api, target: jobs }', './mail', false],
+  ])('merges the build %s that it extends with its own, %s, key by key', (base, own, isShared) => {
+    const { wiring } = withQueue(
+      'web: { build: { context: ./api, target: prod }, image: shop, links: [db, mq] }',
+      `base: { build: ${base}, image: shop, scale: 0 }`,
+      `worker: { extends: base, build: ${own}, scale: 1, links: [mq] }`,
+      'db:',
+    )
+    expect(wiring.includes('worker > db')).toBe(isShared)
+  })
+
+  test.each([
+    ['node', ['worker × 2']],
+    ['python', ['worker', 'worker']],
+  ])('is a replica of another only with the same inline Dockerfile: %s', (image, expected) => {
+    const text = compose(
+      'web: { links: [mq] }',
+      'mq: { image: rabbitmq }',
+      'worker-1: { build: { dockerfile_inline: FROM node }, links: [mq] }',
+      `worker-2: { build: { dockerfile_inline: FROM ${image} }, links: [mq] }`,
+    )
+    const { kinds } = imported(text)
+    expect(Object.values(kinds).filter((kind) => String(kind).startsWith('worker'))).toEqual(expected)
   })
 
   test('shares the pooler of its application, and keeps a database of its own', () => {

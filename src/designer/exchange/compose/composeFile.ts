@@ -12,8 +12,8 @@ export interface ComposeService {
   readonly image: string
   /** The folder, the Dockerfile and the stage from which it is built. */
   readonly build: string
-  /** What identifies its program: its image's name, the folder of its build, and its Dockerfile and stage there. */
-  readonly code: Readonly<Record<'image' | 'folder' | 'recipe', string>>
+  readonly inlineDockerfile: string
+  readonly code: Code
   readonly command: string
   readonly profiles: readonly string[]
   /** Such as `host`, `none` or `service:vpn`. If there is one, it replaces the networks. */
@@ -42,6 +42,18 @@ export interface ComposeService {
   /** The variables of its environment whose values come from outside this file. */
   readonly unsetVariables: readonly string[]
   readonly hasUnsetImage: boolean
+}
+
+/** What identifies a service's program. Its `context` and `folder` are empty if it is not built. */
+interface Code {
+  /** The image's name, and then its tag or digest. */
+  readonly image: string
+  readonly tag: string
+  readonly context: string
+  /** Where its Dockerfile is. An inline one is in a place of its own. */
+  readonly folder: string
+  /** The Dockerfile's name, and the stage. */
+  readonly recipe: string
 }
 
 interface ComposeFile {
@@ -86,10 +98,26 @@ function layersOf(name: string, definitions: Fields, seen: readonly string[]): F
   return [...layersOf(service, definitions, [...seen, name]), own]
 }
 
+/** Merges the layers' builds key by key, as the specification does. A string is a context. */
+function buildOf(layers: readonly Fields[]): Fields {
+  return Object.assign(
+    {},
+    ...layers.map(({ build }) => (typeof build === 'string' ? { context: build } : fieldsOf(build))),
+  )
+}
+
 /** Returns where a service is built, in one spelling: `./api/` with `Dockerfile`, and `api`, are the same build. */
-function locateBuild(context: string, dockerfile: string, target: string) {
-  const path = `${context}/${dockerfile || 'Dockerfile'}`.split('/').filter((part) => part !== '' && part !== '.')
-  return { folder: `/${path.slice(0, -1).join('/')}`, recipe: `${path.at(-1)} ${target}` }
+function locateBuild(build: Fields): Omit<Code, 'image' | 'tag'> {
+  const partsOf = (path: unknown) =>
+    textOf(path)
+      .split('/')
+      .filter((part) => part !== '' && part !== '.')
+  const path = [...partsOf(build.context), ...partsOf(textOf(build.dockerfile) || 'Dockerfile')]
+  return {
+    context: `/${partsOf(build.context).join('/')}`,
+    folder: `/${path.slice(0, -1).join('/')} ${textOf(build.dockerfile_inline).trim()}`,
+    recipe: `${path.at(-1)} ${textOf(build.target)}`,
+  }
 }
 
 function readService(name: string, layers: readonly Fields[], declaredNetworks: Fields): ComposeService {
@@ -101,17 +129,17 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
   const replicas = textOf(deploy.get('replicas') ?? fields.scale ?? 1)
   const labels = [...merged('labels'), ...entriesOf(deploy.get('labels'))]
   const networks = merged('networks').map(([network]) => network)
-  const { context = fields.build, dockerfile, target } = fieldsOf(fields.build)
+  const build = fields.build ? buildOf(layers) : undefined
   const imageName = textOf(fields.image).replace(/@.*|:[^/]*$/g, '')
-  const image = fields.build ? '' : imageName
-  const { folder, recipe } = locateBuild(textOf(context), textOf(dockerfile), textOf(target))
-  const build = listOf([context, dockerfile, target]).join(' ').trim()
+  const tag = textOf(fields.image).slice(imageName.length) || ':latest'
+  const image = build ? '' : imageName
   const links = merged('links').map(([link]) => link.toLowerCase().split(':'))
   return {
     name,
     image,
-    build,
-    code: { image: imageName, folder: fields.build ? folder : '', recipe },
+    build: listOf([build?.context, build?.dockerfile, build?.target]).join(' ').trim(),
+    inlineDockerfile: textOf(build?.dockerfile_inline).trim(),
+    code: { image: imageName, tag, ...(build ? locateBuild(build) : { context: '', folder: '', recipe: '' }) },
     profiles: listOf(fields.profiles),
     networkMode: textOf(fields.network_mode),
     networks: (networks.length > 0 ? networks : ['default']).map(
@@ -142,7 +170,7 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
     unsetVariables: merged('environment').flatMap(([variable, value]) =>
       value === null || (typeof value === 'string' && hasUnsetVariable(value)) ? variable : [],
     ),
-    hasUnsetImage: !fields.build && Boolean(fields.image) && /(?:^|\/)$/.test(image),
+    hasUnsetImage: !build && Boolean(fields.image) && /(?:^|\/)$/.test(image),
   }
 }
 

@@ -6,6 +6,7 @@ import { ARROWS_MAX, type Arrow, type Box, type ImportNote, type Kind, type Sket
 import { addressedBy, findOutsideSettings, hasUnsetAddress } from './addresses.ts'
 import { isDatabase, isProxy, isStore, kindOfService, productOf, reasonToSkip } from './classifyService.ts'
 import { type ComposeService, readComposeFile } from './composeFile.ts'
+import { findStoresOfJobs } from './jobWiring.ts'
 import { isLabelledFor, whyUnreachable } from './reachability.ts'
 import { borrowedBy } from './workerWiring.ts'
 
@@ -17,7 +18,8 @@ export function readCompose(text: string): Sketch | { readonly why: LocalizedTex
   const arrows: Arrow[] = []
   const addressedByOwn = findOwnAddressees(services)
   const uses = new Map(services.map((from) => [from, findUses(from, services, addressedByOwn.get(from) ?? [])]))
-  const usedBy = (service: ComposeService) => uses.get(service)?.used ?? []
+  const namedBy = (service: ComposeService) => uses.get(service)?.used ?? []
+  const usedBy = (service: ComposeService) => [...namedBy(service), ...findStoresOfJobs(service, services, namedBy)]
   for (const from of services) {
     const ownNotes = [...unreadParts(from, services), ...(uses.get(from)?.notes ?? [])]
     const { applications, stores } = borrowedBy(from, services, usedBy)
@@ -62,7 +64,7 @@ function unreadParts(service: ComposeService, all: readonly ComposeService[]): I
 }
 
 function boxOf(service: ComposeService): Box {
-  const { name, image, build, replicas, hasPorts } = service
+  const { name, image, build, inlineDockerfile, replicas, hasPorts } = service
   return {
     key: name,
     name,
@@ -70,6 +72,7 @@ function boxOf(service: ComposeService): Box {
     isKnownByNameOnly: productOf(service) === undefined,
     isPublic: hasPorts,
     software: image || build,
+    inlineDockerfile,
     isNginx: mentionsNginx(image || `${name} ${build}`),
     ...(replicas && { replicas }),
   }

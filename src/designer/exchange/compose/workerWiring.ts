@@ -1,7 +1,7 @@
 // A background worker often lists only its application as a dependency, or nothing, and reads the address of the broker
 // from settings that the two share. This finds what it uses all the same.
 import { mayHoldJobs } from '../sketch/guessKind.ts'
-import { isDatabase, kindOfService } from './classifyService.ts'
+import { isDatabase, kindOfService, runSameCode } from './classifyService.ts'
 import type { ComposeService } from './composeFile.ts'
 
 /** Returns the services that one depends on or has the address of. */
@@ -26,12 +26,6 @@ export function borrowedBy(worker: ComposeService, all: readonly ComposeService[
   const databases = [worker, ...twins].map((one) => findUsed(one).filter(isDatabase)).find(({ length }) => length > 0)
   const stores = [broker ?? [], databases ?? []].flat().filter((store) => !own.includes(store))
   return { applications, stores }
-}
-
-/** True for the same build, or for one image that is not built from two folders. */
-function runSameCode({ code: a }: ComposeService, { code: b }: ComposeService): boolean {
-  const isSameImage = a.image !== '' && a.image === b.image
-  return a.folder && b.folder ? a.folder === b.folder && (a.recipe === b.recipe || isSameImage) : isSameImage
 }
 
 /** A queue comes first, and a Redis that is called a cache last. */

@@ -27,6 +27,8 @@ export interface Box {
   readonly isPublic?: boolean
   /** The image that it runs, or what that is built from. */
   readonly software?: string
+  /** It tells two programs apart, but its words are no clue to a kind. */
+  readonly inlineDockerfile?: string
   readonly isNginx?: boolean
   /** True if the label of one of its arrows speaks of queued jobs or messages. */
   readonly hasJobArrow?: boolean

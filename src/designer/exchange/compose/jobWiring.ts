@@ -1,0 +1,21 @@
+// An application often waits only for its migration, which in turn waits for the stores that they share.
+import * as texts from '../importTexts.ts'
+import { isDatabase, isProxy, isStore, reasonToSkip, runSameCode } from './classifyService.ts'
+import type { ComposeService } from './composeFile.ts'
+
+const holdsData = (service: ComposeService): boolean => isStore(service) || isDatabase(service)
+
+/** Returns the stores of the jobs of its own program that a service waits for, unless it names a store itself. */
+export function findStoresOfJobs(
+  service: ComposeService,
+  all: readonly ComposeService[],
+  namedBy: (service: ComposeService) => readonly ComposeService[],
+): ComposeService[] {
+  if (isProxy(service) || [service, ...namedBy(service)].some(holdsData)) return []
+  const isOwnJob = (other: ComposeService) => runSameCode(service, other) && reasonToSkip(other, all) === texts.job
+  // The set grows as it is read, since a job can wait for another.
+  const waiters = new Set([service])
+  for (const { dependencies } of waiters)
+    for (const job of all) if (dependencies.includes(job.name) && isOwnJob(job)) waiters.add(job)
+  return [...new Set([...waiters].flatMap(namedBy))].filter((other) => holdsData(other) && !waiters.has(other))
+}
