@@ -18,7 +18,8 @@ interface Flow {
   readonly rate: number
 }
 
-export function findOverloads(design: Design): Overload[] {
+/** With a `maxLoad` below 1, it also returns the components that use more than that share of their capacity. */
+export function findOverloads(design: Design, maxLoad = 1): Overload[] {
   const overloads: Overload[] = []
   const served = new Map<string, readonly Flow[]>()
 
@@ -39,7 +40,7 @@ export function findOverloads(design: Design): Overload[] {
     const { id } = component
     const flows = sourcesOf(design, id).flatMap((from) => sentOver(design, from, id, servedBy(from)))
     const load = sum(flows.map(({ route, rate }) => rate / capacityOf(design, id, route)))
-    if (load > 1) overloads.push({ id, arriving: totalOf(flows), capacity: totalOf(flows) / load })
+    if (load > maxLoad) overloads.push({ id, arriving: totalOf(flows), capacity: totalOf(flows) / load })
     return scale(mergeRoutes(flows), 1 / Math.max(1, load))
   }
 

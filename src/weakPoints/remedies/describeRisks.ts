@@ -1,11 +1,13 @@
 // What a remedy costs under faults that it was not tested with, or in a real system. These follow from the design's settings.
 import { nameComponents } from '../../designer/causes/componentNames.ts'
 import type { Design } from '../../designer/design.ts'
+import { findOverloads } from '../../designer/document/overloads.ts'
 import { mostRetriedChain } from '../../designer/document/retryChains.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { isOptional } from './calls.ts'
+import { SAFE_LOAD } from './load.ts'
 import * as texts from './remedyTexts.ts'
-import { kindOf } from './symptom.ts'
+import { kindOf, serverOf } from './symptom.ts'
 
 export function describeRisks(before: Design, after: Design): LocalizedText[] {
   const risks = after.components.flatMap((server, index) => {
@@ -31,10 +33,19 @@ export function describeRisks(before: Design, after: Design): LocalizedText[] {
   const layersOf = (design: Design) => mostRetriedChain(design, () => true).layers
   return [
     ...new Set(risks),
+    ...describeLostCapacity(before, after),
     ...(makesClientCheck ? [texts.CLIENTS_DO_NOT_CHECK] : []),
     ...(hurried.some(({ to }) => kindOf(after, to) === 'database') ? [texts.CUTS_WRITES] : []),
     ...(hurried.some((connection) => isOptional(after, connection)) ? [texts.CUTS_OPTIONAL_CALLS] : []),
     ...(addsBulkhead ? [texts.CAPS_TRAFFIC] : []),
     ...(layersOf(after) > Math.max(1, layersOf(before)) ? [texts.RETRIES_MULTIPLY] : []),
   ]
+}
+
+/** Fewer workers may only just keep up with the normal traffic. */
+function describeLostCapacity(before: Design, after: Design): LocalizedText[] {
+  const workersIn = (design: Design, id: string) => serverOf(design, id)?.workers ?? 0
+  return findOverloads(after, SAFE_LOAD)
+    .filter(({ id }) => workersIn(after, id) < workersIn(before, id))
+    .map((load) => nameComponents(texts.noSpareCapacity(load), after))
 }

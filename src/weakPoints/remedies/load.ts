@@ -12,7 +12,7 @@ import { editCachedCalls, editConnections } from './designEdits.ts'
 import { type Server, type Symptom, serverOf, serversOf, timeLimitMs } from './symptom.ts'
 
 /** The load at which a server's queue is still short, as a share of its capacity. */
-const SAFE_LOAD = 0.7
+export const SAFE_LOAD = 0.7
 /** A bulkhead allows this many times the most calls that were seen in progress together. */
 const CONCURRENCY_MARGIN = 1.5
 const STALE_IF_ERROR_MS = 600_000

@@ -1,4 +1,5 @@
 // What a remedy gains and costs, and why there may be none. Components are mentioned as `@id`.
+import type { Overload } from '../../designer/document/overloads.ts'
 import { formatMs } from '../../designer/objectives/wording.ts'
 import { quote } from '../../runs/why/texts.ts'
 import { formatDuration } from '../../text/durations.ts'
@@ -136,6 +137,14 @@ export function refusesInCalm(before: number, after: number): LocalizedText {
   return {
     en: `In normal operation, the number of requests that succeed falls from ${before} to ${after}.`,
     fr: `En fonctionnement normal, le nombre de requêtes réussies tombe de ${before} à ${after}.`,
+  }
+}
+
+export function noSpareCapacity({ id, arriving, capacity }: Overload): LocalizedText {
+  const { en, fr } = formatPercent(Math.round((100 * arriving) / capacity))
+  return {
+    en: `This leaves little or no spare capacity: normal traffic takes about ${en} of what @${id} can process.`,
+    fr: `Il ne reste alors que peu de marge, voire aucune\u00a0: le trafic normal occupe environ ${fr} de la capacité de @${id}.`,
   }
 }
 
