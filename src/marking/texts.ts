@@ -266,8 +266,8 @@ export function unnamedLinks(lines: readonly number[]): LocalizedText {
 
 export function summaryRowsSkipped(rows: readonly number[]): LocalizedText {
   return {
-    en: `Rows skipped because they hold totals rather than a student: ${listFirst(rows)}.`,
-    fr: `Lignes ignorées, car elles contiennent des totaux et non un étudiant : ${listFirst(rows)}.`,
+    en: `Skipped ${pluralize('en', rows.length, 'row', 'rows')} ${listFirst(rows)}, which ${pluralize('en', rows.length, 'holds', 'hold')} totals rather than a student.`,
+    fr: `${pluralize('fr', rows.length, 'La ligne', 'Les lignes')} ${listFirst(rows)} ${pluralize('fr', rows.length, 'a été ignorée, car elle contient', 'ont été ignorées, car elles contiennent')} des totaux et non un étudiant.`,
   }
 }
 

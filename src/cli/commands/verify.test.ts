@@ -83,6 +83,12 @@ test('the other rows are printed before an expensive link is replayed in full', 
   expect(err).toContain('longer runs in row 1.')
 })
 
+test('the number of a row to mark by hand cannot be taken for a count', async () => {
+  const cutShort = SOLUTION.replace('&end', '')
+  const { out } = await runCommand('verify a.txt', { 'a.txt': `Bob ${SOLUTION}\nAda ${cutShort}` })
+  expect(out).toContain('Mark row 2 by hand')
+})
+
 test('a link from engine 3 is judged without checking its trace hash', async () => {
   const good = attemptLink(PARTITION, '3')
   const bad = attemptLink('do=cut+n1--n2+from+1s', '3')

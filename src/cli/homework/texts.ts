@@ -59,9 +59,10 @@ export const TO_CHECK: LocalizedText = { en: 'to check', fr: 'à vérifier' }
 export const STATUS: LocalizedText = { en: 'status', fr: 'statut' }
 
 export function rowsToCheck(rows: readonly number[]): LocalizedText {
+  const list = rows.join(', ')
   return {
-    en: `Rows to mark by hand, whose doubtful marks are left empty: ${rows.join(', ')}.`,
-    fr: `Lignes à corriger à la main, dont les notes incertaines restent vides : ${rows.join(', ')}.`,
+    en: `Mark ${rows.length === 1 ? 'row' : 'rows'} ${list} by hand: doubtful marks are left empty.`,
+    fr: `Corrigez à la main ${rows.length === 1 ? 'la ligne' : 'les lignes'} ${list} : les notes incertaines restent vides.`,
   }
 }
 
