@@ -136,17 +136,18 @@ export function createSimulationBridge(
     const pattern = patternFor(run, related)
     const { settings, topology } = setupOf(run, pattern, before)
     const nodes = topology.nodes.map(({ id }) => id)
-    // If the nodes are the same, keep showing the old trace until the new one arrives. Otherwise discard it.
+    // The old trace stays until the new one arrives, unless its readers would meet other nodes or another variant's messages.
     const isApproved = maySimulate(run)
-    const sameNodes =
-      isApproved && before.pattern === pattern && before.topology?.nodes.map(({ id }) => id).join() === nodes.join()
-    if (!sameNodes) traceWindow.reset(nodes)
+    const isSameProtocol = before.pattern === pattern && before.run?.variant === run.variant
+    const keepsTrace =
+      isApproved && isSameProtocol && before.topology?.nodes.map(({ id }) => id).join() === nodes.join()
+    if (!keepsTrace) traceWindow.reset(nodes)
     traceWindow.expectNewRun()
     pendingBatch = null
-    if (history && sameNodes && before.run && canReuseSimulation(before.run, run)) history.edit(run)
+    if (history && keepsTrace && before.run && canReuseSimulation(before.run, run)) history.edit(run)
     else history = startStatusHistory(run, pattern, traceWindow.recording)
     set({
-      status: !isApproved ? 'unapproved' : sameNodes && before.status === 'ready' ? 'ready' : 'loading',
+      status: !isApproved ? 'unapproved' : keepsTrace && before.status === 'ready' ? 'ready' : 'loading',
       run,
       pattern,
       settings,
@@ -155,7 +156,7 @@ export function createSimulationBridge(
       // Showing a run clears a failure and its retry action. Any other retry action belongs to the notice, so it stays.
       retry: before.status === 'failed' ? null : before.retry,
       otherEngine: otherEngineOf(run),
-      ...(sameNodes ? {} : { frontier: 0, coverage: {}, recordingVersion: before.recordingVersion + 1 }),
+      ...(keepsTrace ? {} : { frontier: 0, coverage: {}, recordingVersion: before.recordingVersion + 1 }),
       ...extraState,
     })
     isDeferred = isApproved && isSuspended

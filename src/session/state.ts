@@ -89,7 +89,7 @@ export interface SessionState {
   /** True once the run has been simulated to its end or has hit a limit. */
   readonly done: boolean
   readonly limit: LimitReached | null
-  /** True while the recording still holds the previous run, because no batch of this one has arrived. */
+  /** True until a batch of this run has arrived. The recording may still hold the previous run, if it has the same variant and nodes. */
   readonly outdated: boolean
   /** True while the trace at the playhead, which was evicted from memory, is being simulated again. */
   readonly resimulating: boolean
