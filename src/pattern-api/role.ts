@@ -4,6 +4,7 @@ import type { AnyStateMachine, ContextFrom } from 'xstate'
 import type { Json } from '../sim/json.ts'
 import type { Role as NodeRole, Program } from '../sim/model.ts'
 import type { NodeMachine } from '../sim/node.ts'
+import type { NodeSnapshot } from '../sim/replay/nodeSnapshot.ts'
 import type { RunSnapshot } from '../sim/replay/runSnapshot.ts'
 import type { TraceEvent } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
@@ -124,6 +125,8 @@ export interface Role<Context = unknown> extends NodeRole {
   isRemoved?(node: string, snapshot: Pick<RunSnapshot, 'nodes'>): boolean
   /** For a client: the log and a violation's evidence quote the values that its operations return. */
   readonly showsResults?: true
+  /** For a node whose state is that of one of its tasks: names that task, such as “t1”, from the fields that it shows. */
+  subjectOf?(node: NodeSnapshot | undefined): string | undefined
   /** The inspector shows this statechart above the node's own. */
   readonly instances?: Instances
   /** Parameters that the role adds after the pattern's own. */

@@ -49,6 +49,7 @@ export const roles: Readonly<Record<string, Role>> = {
     losesDisk: true,
     syncMs: SYNC_MS,
     show: coordinatorFields.show,
+    subjectOf: (node) => coordinatorFields.of(node).transactions?.[0]?.tx,
     states: {
       init: { title: { en: 'idle', fr: 'au repos' }, tone: 'neutral' },
       waiting: { title: { en: 'collecting votes', fr: 'attend les votes' }, tone: 'trying' },

@@ -1,12 +1,15 @@
 // Tells a statechart's last transition: the pattern's caption for it, then its source and target, its time and its trigger.
 
+import { useMemo } from 'react'
+import type { Role } from '../../../../pattern-api/role.ts'
 import { nodeCaptionAt } from '../../../../session/playback/playback.ts'
+import { recording } from '../../../../session/store.ts'
 import { describeInterventionLine } from '../../../../sim/interventions/wording/describe.ts'
 import { describeOperation } from '../../../../sim/interventions/wording/describeOperation.ts'
 import type { Wording } from '../../../../sim/interventions/wording/wording.ts'
 import { parseOperatorAction } from '../../../../sim/machine/inferTransitions.ts'
 import type { ChartTransition, Statechart } from '../../../../sim/machine/statechart.ts'
-import type { NodeSpec, Role } from '../../../../sim/model.ts'
+import type { NodeSpec } from '../../../../sim/model.ts'
 import { actionsOf } from '../../../../sim/operatorActions.ts'
 import type { TraceEvent } from '../../../../sim/trace.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
@@ -40,15 +43,20 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
   const caption = useAtPlayhead(
     () => stateChange && (nodeCaptionAt(spec.id, stateChange.t) ?? (cause && nodeCaptionAt(spec.id, cause.t))),
   )
+  const subjects = useMemo(
+    () => (stateChange ? findSubjects(role, spec.id, stateChange.t) : []),
+    [role, spec, stateChange],
+  )
   if (!stateChange) return null
   const stateTitle = (path: string) => {
     const state = chart.states.find((candidate) => candidate.path === path)
     if (state) return labeller.title(state)
     return path === 'crashed' ? m.inspector.status.crashed : stateStyleOf(pattern, spec.role, path).title[m.language]
   }
-  const targetTitle = stateTitle(stateChange.state ?? 'crashed')
+  const withSubject = (path: string, subject?: string) => stateTitle(path) + (subject ? ` (${subject})` : '')
+  const target = withSubject(stateChange.state ?? 'crashed', subjects[1])
   const change =
-    stateChange.previous === null ? targetTitle : details.change(stateTitle(stateChange.previous), targetTitle)
+    stateChange.previous === null ? target : details.change(withSubject(stateChange.previous, subjects[0]), target)
   const explanation = [
     describeTrigger(cause, actionsOf(spec, role), pattern.messages, wording),
     ...describeGuards(last, chart, labeller, details),
@@ -67,6 +75,13 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
       <p className={css.explanation}>{stateChange.reason ?? explanation}</p>
     </div>
   )
+}
+
+/** Returns the tasks that a node's state was about just before `t` (µs) and at `t`, if its role names them. */
+function findSubjects({ subjectOf }: Role, node: string, t: number): (string | undefined)[] {
+  const { isBuffered, snapshotAt } = recording()
+  if (!subjectOf || !isBuffered(t - 1)) return []
+  return [t - 1, t].map((at) => subjectOf(snapshotAt(at).nodes[node]))
 }
 
 function describeTrigger(
