@@ -4,9 +4,9 @@ import { isTask } from '../runs/isTask.ts'
 import { situationOf } from '../runs/situationOf.ts'
 import { findStoppedLines, rewritesFault } from '../runs/storyScript.ts'
 import { takeOver } from '../runs/takeOver.ts'
-import type { Intervention } from '../sim/intervention.ts'
+import { type Intervention, startTime } from '../sim/intervention.ts'
 import type { Run } from '../sim/run.ts'
-import { newInterventions } from './edits.ts'
+import { addInterventions, newInterventions, removeLines } from './edits.ts'
 import type { SessionState } from './state.ts'
 
 /** Returns the lines of a situation that give way to the user's first fault, unless it is a task or someone has sent it. */
@@ -27,4 +27,10 @@ export function storyLinesStopped(after: Run, effectUs: number | undefined, sess
   const isRewrite = effectUs === undefined || rewritesFault(run, after)
   if (isRewrite && (!opening.whatIf || situationOf(after, pattern))) return []
   return findStoppedLines(opening.story, run, after, pattern)
+}
+
+/** Returns the run that adding `line` to the open one would give, without the lines that give way. It is not validated. */
+export function runWithLine(line: Intervention, run: Run, session: SessionState): Run {
+  const after = addInterventions(line)(run)
+  return removeLines([...linesTakenOver([line], session), ...storyLinesStopped(after, startTime(line), session)])(after)
 }

@@ -1,5 +1,6 @@
 // Handles queries that contain a value or an intervention, such as “latency 50”, “6.2s” or “crash n3 at 5s”.
 import { checkRun } from '../../../../runs/checkRun.ts'
+import { runWithLine } from '../../../../session/linesTakenOver.ts'
 import { usePreferences } from '../../../../session/persistence/preferences.ts'
 import { useSession } from '../../../../session/store.ts'
 import { parseNumber } from '../../../../text/interfaceFormats.ts'
@@ -106,7 +107,7 @@ export function matchIntervention(
     return { isValid: false, isLikelyIntervention, commands: corrections.length > 0 ? corrections : [errorCommand] }
   }
   const { intervention } = parsed
-  const [problem] = checkRun({ ...run, interventions: [...run.interventions, intervention] }, pattern)
+  const [problem] = checkRun(runWithLine(intervention, run, useSession.getState()), pattern)
   const refusal = problem ? simplifyError(problem.why) : findRestriction(intervention)
   if (refusal)
     return {
