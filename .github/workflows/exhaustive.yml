@@ -1,12 +1,11 @@
 # Runs every case of every test, of which the Tests workflow takes a sample. Each failure prints the command that
-# reproduces it. GitHub disables the schedule of a public repository after 60 days without activity.
+# reproduces it.
 name: Exhaustive tests
 
 on:
-  schedule:
-    - cron: "17 3 * * 1"
   push:
     tags: ["v*"]
+  workflow_call:
   workflow_dispatch:
 
 permissions:
@@ -42,20 +41,3 @@ jobs:
         env:
           # The runner comes with Firefox.
           FAULTLINE_FIREFOX: firefox
-
-  # The tests' random runs are fixed. This job tries others, and only reports how many have a wrong status.
-  statuses:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version: lts/*
-          cache: npm
-      - run: npm ci
-      - name: Check the statuses with this week's seed
-        run: |
-          npm run -s statuses -- --runs 6 --seed "$(date +%G%V)" > statuses.txt || true
-          cat statuses.txt
-          grep 'runs fail' statuses.txt >> "$GITHUB_STEP_SUMMARY"

@@ -29,7 +29,11 @@ test('the site is published after the quick stages and the package’s test, and
   expect(jobs[jobs.build?.needs ?? '']?.strategy?.matrix.stages).toEqual(['quick', 'package'])
 })
 
-test('the exhaustive tests run for each release and each week', () => {
-  const { on } = parse(readFileSync('.github/workflows/exhaustive.yml', 'utf8'))
-  expect(on).toMatchObject({ push: { tags: ['v*'] }, schedule: [{ cron: expect.any(String) }] })
+test('the exhaustive tests run each week, and for each release even once GitHub has disabled that schedule', () => {
+  const read = (name: string) => parse(readFileSync(`.github/workflows/${name}.yml`, 'utf8'))
+  expect(read('exhaustive').on).toEqual({ push: { tags: ['v*'] }, workflow_call: null, workflow_dispatch: null })
+  expect(read('weekly')).toMatchObject({
+    on: { schedule: [{ cron: expect.any(String) }] },
+    jobs: { exhaustive: { uses: './.github/workflows/exhaustive.yml' } },
+  })
 })
