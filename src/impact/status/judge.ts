@@ -16,7 +16,14 @@ import { describeHarm, describeSlowShare, describeSuccesses } from './effect.ts'
 import { fallbackRuling } from './fallback.ts'
 import type { FaultsInForce } from './faultsInForce.ts'
 import { createFitter, firstSentenceOf } from './fitSentences.ts'
-import { type FirstFault, isStillStopped, levelOfMarks, refutesWorking, strikeAtRandom } from './levelOfMarks.ts'
+import {
+  type FirstFault,
+  hasNeverServed,
+  isStillStopped,
+  levelOfMarks,
+  refutesWorking,
+  strikeAtRandom,
+} from './levelOfMarks.ts'
 import { type Baseline, NO_BASELINE, recentRequests } from './recentRequests.ts'
 import type { FullRequestLog } from './requestLog.ts'
 
@@ -134,7 +141,9 @@ export function createJudge(
   /** The stop from before the first fault, if the ruling hides it. A fault does not improve a stopped system. */
   function findEarlierStop(ruling: Ruling, present: Present, moment: Moment): Judged | undefined {
     const { firstFault, t } = moment
-    if (!rules || ruling.level === 'stopped' || !firstFault || !isStillStopped(log, firstFault, t)) return undefined
+    if (!rules || ruling.level === 'stopped' || !firstFault) return undefined
+    // A fault that comes early would hide settings that cannot work.
+    if (!isStillStopped(log, firstFault, t) && !(warning && hasNeverServed(log, present))) return undefined
     return write({ ...overrule(present, moment, 0), level: 'stopped', countedFrom: 0 }, present)
   }
 
@@ -154,12 +163,14 @@ export function createJudge(
     const untested = findUntested(present)
     if (untested) return untested
     const ruling = rule(present, moment.inForce.lines)
-    return (
-      findEarlierStop(ruling, present, moment) ??
+    const status =
       findWorking(ruling, present, moment) ??
       findDoubtfulRecovery(ruling, present, moment) ??
       write(count(ruling, present, moment), present)
-    )
+    const stop = findEarlierStop(ruling, present, moment)
+    if (!stop) return status
+    // Once the stop is over, its failures must still be able to refute `working`.
+    return status.workingSince === undefined ? stop : { ...stop, workingSince: status.workingSince }
   }
 }
 

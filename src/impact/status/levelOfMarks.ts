@@ -9,7 +9,7 @@ import { countEnded, countSent, countServed, type FullRequestLog, isServed } fro
 const FAILURES_TO_STOP = 10
 /** Fewer requests than this can be most of them by chance. */
 const FEWEST_TO_REFUTE = 5
-/** A request that was sent this long before a fault has had its chance in the system without it. */
+/** A request that was sent this long before a fault, or before now, has had its chance. */
 const WELL_BEFORE_US = 2 * US_PER_S
 
 /** Under such faults, the next request may always get through, and may always be hit. */
@@ -38,6 +38,12 @@ export function isStillStopped(log: FullRequestLog, fault: FirstFault, t: number
   if (fault.levelBefore === 'stopped') return served === countServed(log, fault.at - 1)
   // The fault may come before enough requests have failed to show the stop.
   return served === 0 && countEnded(log, t) >= FAILURES_TO_STOP
+}
+
+/** True if requests have been sent for a while, ten have ended and none was served, although no fault strikes at random. */
+export function hasNeverServed(log: FullRequestLog, { t, faults }: Pick<Present, 't' | 'faults'>): boolean {
+  const wasTried = countSent(log, t - WELL_BEFORE_US) > 0 && countEnded(log, t) >= FAILURES_TO_STOP
+  return wasTried && countServed(log, t) === 0 && !strikeAtRandom(faults)
 }
 
 /** True if, of the latest requests sent at `from` or later, several have timed out, or most have failed or stay unanswered. */

@@ -2,6 +2,8 @@
 // @module-tag long
 import { expect, test } from 'vitest'
 import { patterns } from '../../../src/api/index.ts'
+import type { RunDescription } from '../../../src/api/simulate.ts'
+import { why } from '../../../src/api/why.ts'
 import { createObserver } from '../../../src/impact/observer.ts'
 import type { Pattern } from '../../../src/pattern-api/definePattern.ts'
 import { defaultRun } from '../../../src/pattern-api/initialRuns.ts'
@@ -20,4 +22,27 @@ test.each(patterns.map(({ id }) => id))('an early delay of 1 ms adds no stop to 
   const pattern = (await loadPattern(id)) as Pattern
   for (const { id: variant } of pattern.variants)
     expect(stopsOf(pattern, variant, ['delay +1ms on * from 50ms']), variant).toEqual(stopsOf(pattern, variant, []))
+})
+
+async function statusAtEnd(description: RunDescription): Promise<string> {
+  const { status } = await why(description)
+  return `${status?.level}: ${status?.says.en}`.replace(/\s/g, ' ')
+}
+
+const HASTY_VOTE = { pattern: 'two-phase-commit', parameters: { voteTimeout: 20 }, until: '8s' }
+const HASTY_CALL = { pattern: 'timeout', variant: 'fixed', parameters: { serverTimeout: 10 }, until: '14s' }
+
+test.each([
+  [HASTY_VOTE, 'crash p1 at 1s', /^stopped: A vote takes about 45 ms to arrive/],
+  [HASTY_CALL, 'delay +1ms on bank->* from 1s', /^stopped: A call typically takes 340 ms/],
+  [HASTY_VOTE, 'drop 30% on * from 1s', /^null: 30% of messages are lost/],
+  [{ ...HASTY_VOTE, parameters: {} }, 'crash p1 at 1s', /^degraded: Bank A is down/],
+])('an early fault hides no setting that cannot work: %j, %s', async (run, line, status) => {
+  expect(await statusAtEnd({ ...run, interventions: [line] })).toMatch(status)
+})
+
+test('one lucky request after such a stop does not make the system `working`', async () => {
+  const parameters = { requestRate: 4, arrivals: 'regular', latency: 1000, jitter: 0, timeout: 200, stabilize: false }
+  const run = { pattern: 'chord', variant: 'fingerTable', seed: 480294, parameters, until: '6s' }
+  expect(await statusAtEnd({ ...run, interventions: ['cut n42->n26 from 423ms'] })).toMatch(/^degraded: A round trip/)
 })
