@@ -12,13 +12,17 @@ import { US_PER_MS } from '../../src/sim/time.ts'
 import { createFakeWorkers } from '../../src/worker/fakeWorkers.ts'
 import { toRecordedRun } from './pictures.ts'
 
-/** The first caption that has these words, in a situation with some changes. */
-async function findCaption(id: string, situation: string, words: string, changes = {}) {
+/** The captions of a situation with some changes. */
+async function listCaptions(id: string, situation: string, changes: object) {
   const pattern = (await loadPattern(id)) as Pattern
   const result = simulateSpec(pattern, { ...situationSpec(pattern, situation), ...changes })
   const fold = createCaptionFold(pattern.captions(result.settings, result.run.variant))
   fold.advance(toRecordedRun(pattern, result).recording.events, result.trace.length)
-  return fold.captions.find(({ says }) => says.en.includes(words))
+  return fold.captions
+}
+
+async function findCaption(id: string, situation: string, words: string, changes = {}) {
+  return (await listCaptions(id, situation, changes)).find(({ says }) => says.en.includes(words))
 }
 
 test.each([
@@ -43,6 +47,25 @@ test.each([
   },
 ])('in “Your turn” of $id, “$words” does not stay true', async ({ id, words, ...spec }) => {
   expect((await findCaption(id, 'your-turn', words, spec))?.outdatedAt).toBeDefined()
+})
+
+test('a lag that only peaks between two commits leaves no “falls behind”', async () => {
+  const interventions = ['crash b1 at 13.2s', 'crash db at 17.9s', 'restart db at 22.5s', 'restart b1 at 27s']
+  const captions = await listCaptions('partitioned-log', 'your-turn', { untilMs: 31_000, interventions })
+  const [outage, peak] = captions.filter(({ says }) => says.en.includes('falls behind'))
+  expect([outage?.outdatedAt, peak?.outdatedAt]).toEqual([undefined, 29_992_500])
+})
+
+test('another variant’s captions never read the former run’s trace, which a setting keeps', async () => {
+  const session = createTestSession(createFakeWorkers(loadPattern), loadPattern)
+  await openLink(session.useSession, '#/logical-clocks?variant=causalBroadcast&until=36s')
+  await session.settle()
+  session.useSession.getState().setParameter('latency', 77)
+  expect(session.recording().events.length).toBeGreaterThan(0)
+  await session.settle()
+  session.useSession.getState().setVariant('wallClock')
+  expect(session.recording().events.length).toBe(0)
+  expect(createCaptionTracker(session, () => 0).advance()).toBe(true)
 })
 
 /** The share of its reading time for which the first caption with these words is shown. */

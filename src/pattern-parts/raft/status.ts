@@ -17,6 +17,13 @@ import { describeStrain, findStrain, type Hop, roundTrip, STRAINS, type Strain }
 import { electionsFold, successionFold, wipedLogsFold } from './succession.ts'
 import { membershipFields, voterFields } from './trace.ts'
 
+/** The status without a leader, if the heartbeat interval is 0. */
+export const TIMERS_OFF: Status = say(
+  null,
+  'There is no working leader. This run’s settings turn the timers off. Use a node’s “Start an election” action.',
+  'Aucun leader n’est en fonction. Les paramètres de cette exécution désactivent les temporisateurs. Utilisez l’action «\u00a0Lancer une élection\u00a0» d’un nœud.',
+)
+
 interface RaftOptions {
   /** The servers' role, and what the pattern calls them, in the plural. */
   readonly role: string
@@ -189,12 +196,7 @@ function withoutLeader(cluster: Cluster): Status {
     return say(null, `${en} There is no leader, as ${why.en}.`, `${fr} Il n’y a pas de leader, car ${why.fr}.`)
   }
   const candidates = servers.filter((server) => cluster.nodes[server]?.state === 'candidate')
-  if (settings.heartbeatInterval === 0 && candidates.length === 0)
-    return say(
-      null,
-      'There is no working leader. Without heartbeats, an election starts only on request.',
-      'Aucun leader n’est en fonction. Sans heartbeats, une élection ne commence que sur demande.',
-    )
+  if (settings.heartbeatInterval === 0 && candidates.length === 0) return TIMERS_OFF
   if (!cluster.randomizedTimeouts)
     return say(
       null,

@@ -3,7 +3,9 @@
 import { expect, test } from 'vitest'
 import { type RunDescription, readInput } from '../../../src/api/simulate.ts'
 import { createObserver } from '../../../src/impact/observer.ts'
+import { RAFT_DISPLAY } from '../../../src/pattern-parts/raft/display.ts'
 import { HEAVY_TRAFFIC } from '../../../src/patterns/load-balancing/content/walkthroughs/measurements.ts'
+import { UNHURRIED } from '../../../src/patterns/rate-limiter/content/situations.ts'
 
 /** Returns the status at the end of the run, with plain spaces. */
 async function endOf(description: RunDescription): Promise<string> {
@@ -115,4 +117,31 @@ test.each([
   expect(await endOf({ pattern: 'stream-windows', interventions: ['crash s2 at 1s', ...lines], until: '12s' })).toMatch(
     status,
   )
+})
+
+test.each([
+  ['drift s2 1.2 from 0s', /windows fire without its events/],
+  ['drift s2 1.2 from 0s to 20s', /windows fire without its events/],
+  ['drift s2 0.5 from 0s', /windows fire without its events/],
+])('a source’s clock includes its drift: %s', async (line, status) => {
+  const interventions = [line, 'crash s1 at 3s']
+  expect(await endOf({ pattern: 'stream-windows', interventions, until: '30s' })).toMatch(status)
+})
+
+test.each([
+  ['2.1s', 'so its queue fills up.'],
+  ['9s', 'so it rejects the rest.'],
+])('an overloaded service rejects nothing until its queue is full: at %s, “%s”', async (until, effect) => {
+  const parameters = { ...UNHURRIED, limiter: false }
+  const interventions = ['traffic x7 from 2s']
+  expect(await endOf({ pattern: 'rate-limiter', parameters, interventions, until })).toContain(effect)
+})
+
+test.each([
+  ['consensus', undefined],
+  ['leader-election', 'raft'],
+  ['leader-election', 'bully'],
+])('without timers, the status of %s (%s) names the action that starts an election', async (pattern, variant) => {
+  const run = { pattern, ...(variant && { variant }), parameters: { heartbeatInterval: 0 }, until: '1s' }
+  expect(await endOf(run)).toContain(`turn the timers off. Use a node’s “${RAFT_DISPLAY.actions.startElection.en}”`)
 })

@@ -3,7 +3,7 @@
 import { counting, type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { rank } from '../../../pattern-parts/election/rank.ts'
-import { raftStatus } from '../../../pattern-parts/raft/status.ts'
+import { raftStatus, TIMERS_OFF } from '../../../pattern-parts/raft/status.ts'
 import { ONLY_TIMEOUTS, type Reasons } from '../../../pattern-parts/status/absorbed.ts'
 import {
   absorbCopies,
@@ -111,12 +111,7 @@ function hasClearSides({ running, canSend }: Cluster): boolean {
 
 function withoutLeader(cluster: Cluster, [winner, ...others]: readonly string[], level: Outlook): Status {
   const { running, nodes, settings } = cluster
-  if (settings.heartbeatInterval === 0 && running.every((node) => nodes[node]?.state === 'follower'))
-    return say(
-      null,
-      'There is no working leader. Without heartbeats, an election starts only on request.',
-      'Aucun leader n’est en fonction. Sans heartbeats, une élection ne commence que sur demande.',
-    )
+  if (settings.heartbeatInterval === 0 && running.every((node) => nodes[node]?.state === 'follower')) return TIMERS_OFF
   if (others.length > 0)
     return say(
       level,

@@ -72,7 +72,13 @@ function fellBehind(group: string): Caption<State> {
     en: `Group ${groupLetter(group)} falls behind, and its records wait in the log.`,
     fr: `Le groupe ${groupLetter(group)} prend du retard, et ses messages attendent dans le journal.`,
   }
-  return { says, staysTrue: ({ behind }) => behind.includes(group) }
+  return {
+    says,
+    // A lag that only peaked between two commits is soon back under both thresholds.
+    staysTrue: ({ behind, lags }, { t }) =>
+      behind.includes(group) &&
+      (lagOf(lags, group).total >= BEHIND_RECORDS || oldestWaitOf(lags, group, t) >= BEHIND_US),
+  }
 }
 
 function caughtUp(group: string): Caption<State> {

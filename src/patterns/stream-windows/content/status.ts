@@ -6,8 +6,12 @@ import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { fallingBehind } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findBrokenPath } from '../../../pattern-parts/status/routes.ts'
+import { combineFolds } from '../../../pattern-parts/status/statusFolds.ts'
 import { findStrain, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { type HasClockFaults, withClockFault } from '../../../pattern-parts/views/clockFaults.ts'
 import { findBarrier } from '../../../sim/interventions/activeFaults.ts'
+import { timeOfDay } from '../../../sim/kernel/clock.ts'
+import { clockAt } from '../../../sim/replay/clockAt.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'
@@ -18,7 +22,20 @@ import { operatorFields } from '../protocol/operator.ts'
 import { OPERATOR, SINK, SOURCES, type WindowTrace } from '../protocol/trace.ts'
 import { holderOf } from '../protocol/windows.ts'
 
-type Now = Present<Losses, WindowTrace>
+interface Past {
+  readonly losses: Losses
+  readonly clocks: HasClockFaults
+}
+
+type Now = Present<Past, WindowTrace>
+
+const pastFold = combineFolds<Past, WindowTrace>({
+  losses: lossesFold,
+  clocks: {
+    start: { clockFaults: [] },
+    next: (clocks, event) => (event.type === 'intervention' ? withClockFault(clocks, event.text) : clocks),
+  },
+})
 
 /** The watermark can lag by this much more than usual through rounding and jitter. */
 const MARGIN_MS = 500
@@ -40,10 +57,10 @@ const CLOCK_UNUSED = {
   },
 }
 
-export function statusRules(settings: WindowSettings, variant: string): StatusRules<Losses, WindowTrace> {
+export function statusRules(settings: WindowSettings, variant: string): StatusRules<Past, WindowTrace> {
   const isEventTime = variant === EVENT_TIME
   return {
-    fold: lossesFold,
+    fold: pastFold,
     examines: STRAINS,
     absorbs: absorbing({
       slow: UNHINDERED,
@@ -54,7 +71,7 @@ export function statusRules(settings: WindowSettings, variant: string): StatusRu
         fr: '@op et @sink ignorent ce qu’ils ont déjà reçu',
       },
     }),
-    findLoss: ({ folded }) => findLoss(folded),
+    findLoss: ({ folded }) => findLoss(folded.losses),
     status: (present) =>
       findStop(present) ??
       findSilentSource(present, settings, isEventTime) ??
@@ -154,9 +171,11 @@ function findSilentSource(present: Now, settings: WindowSettings, isEventTime: b
 }
 
 /** True if the watermark is more than a window ahead of the clock of every source that can still send. */
-function isWatermarkFarAhead({ t, nodes, faults, canSend }: Now, { windowSize }: WindowSettings): boolean {
+function isWatermarkFarAhead({ t, nodes, folded, canSend }: Now, { windowSize }: WindowSettings): boolean {
   const { watermark = 0 } = operatorFields.of(nodes[OPERATOR])
-  const clocksUs = SOURCES.filter((id) => canSend(id, OPERATOR)).map((id) => t + (faults.skewUs[id] ?? 0))
+  const clocksUs = SOURCES.filter((id) => canSend(id, OPERATOR)).map((id) =>
+    timeOfDay(clockAt(folded.clocks.clockFaults, id, t), t),
+  )
   // A source gives no event a negative time.
   return (watermark - windowSize) * US_PER_MS > Math.max(0, ...clocksUs)
 }
