@@ -148,3 +148,35 @@ test.each([
   expect(statuses.at(-1)).toMatch(ending)
   expect(statuses.join().includes('lost trial call')).toBe(ending === STUCK)
 })
+
+test.each([
+  [
+    { workers: 64 },
+    { rateLimit: 10 },
+    /^smtp can handle only 10 of 32 requests a second, and \d+ messages are waiting/,
+  ],
+  [{ workers: 2 }, {}, /^The workers have fallen behind, and \d+ messages are waiting/],
+])('workers like %j, whose provider has %j, are blamed only if they are busy', async (mailer, smtp, says) => {
+  const design = {
+    faultlineDesign: 1,
+    components: [
+      { id: 'users', kind: 'client', rate: 8, routes: { write: 1 } },
+      { id: 'app', kind: 'service', routes: { write: [{ publish: 'jobs' }] } },
+      { id: 'jobs', kind: 'queue', leaseMs: 1000, maxDeliveries: 3 },
+      { id: 'mailer', kind: 'worker', steps: [{ call: 'smtp' }], ...mailer },
+      { id: 'smtp', kind: 'third-party', timeMs: 100, ...smtp },
+    ],
+    connections: [
+      { from: 'users', to: 'app', timeoutMs: 1000 },
+      { from: 'app', to: 'jobs', timeoutMs: 300 },
+      { from: 'jobs', to: 'mailer' },
+      { from: 'mailer', to: 'smtp', timeoutMs: 800 },
+    ],
+  }
+  const { run, pattern } = await readInput({ design, interventions: ['traffic x4 from 5s'], until: '15s' })
+  const { history } = createObserver(run, pattern)(run, run.until)
+  const backlogs = history.changes.filter(({ level }) => level === 'degraded').map(history.resolve)
+  const waits = backlogs.map((status) => status.says.en).filter((text) => text.includes('waiting'))
+  expect(waits).not.toEqual([])
+  for (const text of waits) expect(text).toMatch(says)
+})

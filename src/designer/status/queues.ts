@@ -13,10 +13,13 @@ import { findComponent, targetsOf } from '../document/wiring.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
 import { designFields } from '../shownFields.ts'
 import { describeDown, serve, type Walk } from './calls.ts'
+import { describeOverload } from './load.ts'
 import { isFailing, type Now, worstTrouble } from './survey.ts'
 
 /** This many messages may wait by chance, beyond those that the workers hold. */
 const USUAL_BACKLOG = 10
+
+const WORKERS_BEHIND = { en: 'the workers have fallen behind', fr: 'les workers ont pris du retard' }
 
 type Queues = Pick<Now, 'design' | 'nodes'>
 
@@ -81,6 +84,10 @@ function findLongWait(now: Now, queue: Queue, strain: LocalizedText | undefined)
   const slots = workers.reduce((sum, { component }) => sum + component.workers, 0)
   if (count <= slots + (now.wasWorking ? USUAL_BACKLOG : USUAL_BACKLOG / 2)) return undefined
   const waiting = describeWaiting(count)
-  const { en, fr } = strain ?? { en: 'the workers have fallen behind', fr: 'les workers ont pris du retard' }
-  return say('behind', `${en}, and ${waiting.en}.`, `${fr}, et ${waiting.fr}.`)
+  // Beside idle workers, the messages have failed, and wait for their lease to expire.
+  const busy = workers.reduce((sum, { node }) => sum + (designFields.of(now.nodes[node]).busy ?? 0), 0)
+  const cause = strain ?? (busy >= slots / 2 ? WORKERS_BEHIND : describeOverload(now))
+  return cause
+    ? say('behind', `${cause.en}, and ${waiting.en}.`, `${cause.fr}, et ${waiting.fr}.`)
+    : say('behind', `${waiting.en}.`, `${waiting.fr}.`)
 }
