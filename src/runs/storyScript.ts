@@ -1,5 +1,8 @@
 // A fault or a repair by the user stops a story's script: the story's later faults and repairs are dropped. In each
 // function, `story` is the run of a step, and the other runs are edited versions of it. Times are in µs.
+//
+// Runs are copied by links and workers, so a line is recognised by its text, whatever its end (`isVersionOf`). No line
+// records who added it: a fault or repair is the user's unless the story has it, and its script had not stopped by then.
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultOrRepairIn } from '../pattern-api/faultActions.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
@@ -7,6 +10,7 @@ import { isFault } from '../sim/interventionCategory.ts'
 import { endingAt } from '../sim/interventions/activeFaults.ts'
 import { printIntervention } from '../sim/interventions/syntax/print.ts'
 import type { Run } from '../sim/run.ts'
+import { checkRun } from './checkRun.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 
@@ -21,9 +25,10 @@ export interface OwnLine {
 export function findStoppedLines(story: Run, before: Run, after: Run, pattern: Pattern): Intervention[] {
   const known = { ...story, interventions: [...story.interventions, ...before.interventions] }
   const remaining = remainingScript(story, after, pattern, findTakeOverTime(known, after, pattern) ?? NEVER)
-  // A line of the user's may read like one that was dropped, so only those that were still to play are matched by their text.
-  const pending = remainingScript(story, before, pattern)
   const stopped = story.interventions.filter((line) => !remaining.includes(line))
+  // Invariant: no line of the user's is stopped. Theirs may read like one that an earlier edit dropped, so the text only
+  // counts for a line that was still to play. Identity finds the others, which stay in the lab after a line was only moved.
+  const pending = remainingScript(story, before, pattern)
   return after.interventions.filter((line) =>
     stopped.some((scripted) => line === scripted || (pending.includes(scripted) && isVersionOf(scripted, line))),
   )
@@ -35,8 +40,24 @@ export function rewritesFault(before: Run, after: Run): boolean {
 }
 
 export function hasStoppedScript(story: Run, run: Run, pattern: Pattern): boolean {
-  const isDropped = (line: Intervention) => isFaultOrRepairIn(pattern, line) && !isIn(run, line)
-  return findTakeOverTime(story, run, pattern) !== undefined && story.interventions.some(isDropped)
+  return remainingScript(story, run, pattern).length < story.interventions.length
+}
+
+/**
+ * Returns copies of the first dropped lines that the run can take, all of one instant. Once added, they are the user's,
+ * because they are copies and come after the script has stopped.
+ * It skips a line that would be refused, or that would make another invalid, such as the user's later crash of that node.
+ */
+export function findNextLines(story: Run, run: Run, pattern: Pattern): Intervention[] {
+  const remaining = remainingScript(story, run, pattern)
+  const dropped = story.interventions.filter((line) => !remaining.includes(line) && !isIn(run, line))
+  const next: Intervention[] = []
+  for (const line of dropped.sort((a, b) => startTime(a) - startTime(b))) {
+    if (next.some((first) => startTime(first) < startTime(line))) break
+    const interventions = [...run.interventions, ...next, line]
+    if (checkRun({ ...run, interventions }, pattern).length === 0) next.push({ ...line })
+  }
+  return next
 }
 
 /** Returns the user's lines, in order of time. */
@@ -47,7 +68,8 @@ export function listOwnLines(story: Run, run: Run, pattern: Pattern): OwnLine[] 
 /** Returns the same run without the user's lines. It keeps their settings, and lacks the lines that they have stopped. */
 export function baselineOf(story: Run, run: Run, pattern: Pattern): Run {
   const kept = remainingScript(story, run, pattern).filter((line) => isIn(run, line))
-  const isKept = (line: Intervention) => kept.some((other) => line === other || continues(line, other))
+  // The baseline's ramp has the story's end, so it gets its plateau back, even if the user has cut that ramp short.
+  const isKept = (line: Intervention) => kept.includes(line) || kept.some((ramp) => continues(line, ramp))
   return { ...run, interventions: story.interventions.filter(isKept) }
 }
 
@@ -56,7 +78,7 @@ export function findTakeOverTime(story: Run, run: Run, pattern: Pattern): number
   return linesAddedTo(story.interventions, run).find(({ line }) => isFaultOrRepairIn(pattern, line))?.t
 }
 
-/** Returns the story's lines that stay when its script stops at `t`. */
+/** Returns the story's lines that stay when its script stops at `t`. A fault that has begun is never cut short. */
 function remainingScript(
   story: Run,
   run: Run,
@@ -70,6 +92,7 @@ function remainingScript(
   )
 }
 
+/** Returns the lines of `run` that `script` lacks, in order of time. Here a new end counts too, since it is the user's repair. */
 function linesAddedTo(script: readonly Intervention[], run: Run): OwnLine[] {
   const texts = new Set(script.map(printIntervention))
   return run.interventions

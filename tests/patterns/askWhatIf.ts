@@ -3,6 +3,7 @@ import { expect } from 'vitest'
 import { describeWhatIf } from '../../src/impact/whatIf.ts'
 import { findStory } from '../../src/pattern-api/prediction.ts'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
+import { findNextLines } from '../../src/runs/storyScript.ts'
 import { rehearse } from '../../src/runs/walkthroughs/rehearsal.ts'
 import { createTestSession } from '../../src/session/testing/testSession.ts'
 import { parseLine } from '../../src/sim/interventions/syntax/parse.ts'
@@ -34,6 +35,12 @@ export async function startWhatIf(path: string, stepId?: string) {
     add(line: string): void {
       const parsed = parseLine(line.replace('NOW', `${played.to / US_PER_MS}ms`))
       expect(parsed.ok && session().addInterventions(parsed.intervention)).toEqual([])
+    },
+    /** Presses “Next in the story”, and returns the lines that it has added. */
+    addNext(): string[] {
+      const next = findNextLines(story, run(), pattern)
+      expect(session().addInterventions(...next)).toEqual([])
+      return next.map(printIntervention)
     },
     /** The run's lines, without its requests. */
     lines: () => run().interventions.flatMap((line) => (line.kind === 'ask' ? [] : printIntervention(line))),

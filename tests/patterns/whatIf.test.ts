@@ -1,10 +1,10 @@
-// Adds a crash at a step of every story, which must stop the story's script. With PRINT_ANSWERS=1, it prints the answers.
+// Adds a crash at a step of every story, which must stop the story's script, and then each next event. With PRINT_ANSWERS=1, it prints the answers.
 import { expect, test } from 'vitest'
 import { isFaultOrRepairIn } from '../../src/pattern-api/faultActions.ts'
 import { resolveSettings } from '../../src/pattern-api/settings.ts'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
 import { primer, registry } from '../../src/patterns/registry.ts'
-import { baselineOf } from '../../src/runs/storyScript.ts'
+import { baselineOf, listOwnLines } from '../../src/runs/storyScript.ts'
 import { type Intervention, startTime } from '../../src/sim/intervention.ts'
 import { printIntervention } from '../../src/sim/interventions/syntax/print.ts'
 import { sample } from '../tools/level.ts'
@@ -21,7 +21,7 @@ const cases = patterns
   .flatMap(({ path, steps }, turn) => sample(steps, 1, turn).map(({ id }, index) => [path, id, turn + index] as const))
 
 test.for(cases)('a crash stops the script of %s, at %s', { tags: ['long'] }, async ([path, stepId, turn]) => {
-  const { pattern, story, session, run, t, answer } = await startWhatIf(path, stepId)
+  const { pattern, story, session, run, t, answer, addNext } = await startWhatIf(path, stepId)
   const { nodes } = pattern.topology(
     resolveSettings(pattern, story.variant, story.parameters),
     story.variant,
@@ -45,4 +45,14 @@ test.for(cases)('a crash stops the script of %s, at %s', { tags: ['long'] }, asy
   expect(consequences.filter((consequence) => consequence.t > t).length).toBeLessThanOrEqual(3)
   expect(JSON.stringify(texts)).not.toMatch(/@|undefined|NaN/)
   expect(says.en).not.toMatch(/cancels|stopped for|latency is|succeeds? instead|last status|no further claim/)
+
+  const added: string[] = []
+  for (let next = addNext(); next.length > 0; next = addNext()) {
+    expect(added.filter((line) => next.includes(line))).toEqual([])
+    added.push(...next)
+    if (process.env.PRINT_ANSWERS) console.log(`  then ${next.join(', ')}\n    ${answer().says.en}`)
+  }
+  const own = listOwnLines(story, run(), pattern).map(({ line }) => printIntervention(line))
+  expect(own).toEqual([printIntervention(crash as Intervention), ...added])
+  expect(baselineOf(story, run(), pattern).interventions).toEqual(script)
 })

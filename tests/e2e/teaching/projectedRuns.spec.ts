@@ -165,6 +165,21 @@ test('a third crash stops Raft and the story’s script, is answered once, and c
   await expect(page.locator('body')).toHaveAttribute('data-jobs', 'xx')
 })
 
+test('the story’s next event is one press away, and the remote keeps its keys', async ({ page }) => {
+  const panel = page.getByRole('region', { name: 'What if…?' })
+  const next = panel.getByRole('button', { name: 'Next in the story: Crash Acceptor 1' })
+  await startWhatIf(page, 'paxos?story=how-paxos-works&step=learn')
+  await choose(page, page.getByRole('button', { name: /^Acceptor 2, / }), /^Crash/)
+  await next.click()
+  await expect(panel.getByRole('listitem').filter({ hasText: /Acceptor 1 crashes/ })).toBeVisible()
+  await page.keyboard.press('End')
+  await expect(page.getByRole('banner').getByText(/1 of 3\sacceptors/)).toBeVisible()
+  await page.keyboard.press('ControlOrMeta+z')
+  await next.focus()
+  await page.keyboard.press('PageDown')
+  await expect(panel).toBeHidden()
+})
+
 test('an embedded “what if?” says that the script has stopped, and unfolds its events', async ({ page }) => {
   await page.goto(`./?embed#/${TWO_SERVERS_DOWN}`)
   await expect(page.getByRole('button', { name: /^(Next|See what happens)$/ })).toBeVisible()
@@ -175,6 +190,8 @@ test('an embedded “what if?” says that the script has stopped, and unfolds i
   await strip.getByRole('button', { name: 'What happened' }).press('Enter')
   await expect(strip.getByRole('listitem')).toHaveText([/s3 crashes\.$/])
   expect(await findViolations(page)).toEqual([])
+  await strip.getByRole('button', { name: 'Next in the story: Crash s1' }).press('Enter')
+  await expect(strip.getByRole('button', { name: 'Next in the story: Restart s4 · Restart s5' })).toBeFocused()
 })
 
 test('the notice of a new setting covers nothing in a “what if?”', async ({ page }) => {

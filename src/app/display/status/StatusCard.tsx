@@ -87,8 +87,8 @@ export function StatusCard({ layout, violation, onStep }: Props) {
   )
 }
 
-/** It can disappear at any time, and then leaves the focus to the card. */
-function CardButton(props: ComponentProps<'button'>) {
+/** A button that can disappear at any time, and then leaves the focus to its parent. */
+export function CardButton(props: ComponentProps<'button'>) {
   const ref = useRef<HTMLButtonElement>(null)
   useLayoutEffect(() => {
     const button = ref.current

@@ -6,6 +6,7 @@ const en = {
   invitation: 'Choose a node or a link to break it.',
   faultsInAll: (count: number) => `(${count}\u00a0faults in all)`,
   scriptStopped: 'The story’s script has stopped.',
+  nextInStory: (lines: string) => `Next in the story: ${lines}`,
   events: 'What happened',
   /** Says which of two runs the status is about. */
   about: (run: string) => `Status of “${run}”`,
@@ -33,6 +34,7 @@ const fr: typeof en = {
   invitation: 'Choisissez un nœud ou un lien à mettre en panne.',
   faultsInAll: (count) => `(${count}\u00a0pannes en tout)`,
   scriptStopped: 'Le scénario de l’histoire est interrompu.',
+  nextInStory: (lines) => `Suite de l’histoire\u00a0: ${lines}`,
   events: 'Ce qui s’est passé',
   about: (run) => `État de «\u202f${run}\u202f»`,
   violation: (summary, count, title) =>

@@ -26,9 +26,10 @@ import { OpenQuestion } from '../situations/OpenQuestion.tsx'
 import { StartAgainButton } from '../situations/StartAgainButton.tsx'
 import { Prompt } from './Prompt.tsx'
 import { ReturnButton } from './ReturnButton.tsx'
+import { ScriptNote } from './ScriptNote.tsx'
 import css from './Strip.module.css'
 import { takeStep } from './takeStep.ts'
-import { ScriptNote, useWhatIfEvents, WhatIfEvents } from './WhatIfEvents.tsx'
+import { useWhatIfEvents, WhatIfEvents } from './WhatIfEvents.tsx'
 
 interface Props {
   readonly pattern: Pattern

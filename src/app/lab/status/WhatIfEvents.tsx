@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { isFaultOrRepairIn } from '../../../pattern-api/faultActions.ts'
 import { narrateFault } from '../../../pattern-api/narrateFault.ts'
-import { hasStoppedScript, listOwnLines, type OwnLine } from '../../../runs/storyScript.ts'
+import { listOwnLines, type OwnLine } from '../../../runs/storyScript.ts'
 import { startTime } from '../../../sim/intervention.ts'
 import { groupDiskLosses } from '../../../sim/interventions/diskLoss.ts'
 import { describeFaultEnd } from '../../../sim/interventions/wording/describeFault.ts'
@@ -37,12 +37,6 @@ export function WhatIfEvents({ events }: { readonly events: readonly Event[] }) 
       ))}
     </ol>
   )
-}
-
-export function ScriptNote({ pattern }: { readonly pattern: Pattern }) {
-  const { scriptStopped } = useTexts(statusTexts)
-  const job = useChangedStory(pattern)
-  return job && hasStoppedScript(job.story, job.run, pattern) && <p className={css.note}>{scriptStopped}</p>
 }
 
 /** Returns the events that the playhead has reached, or none outside a “what if?”. */
