@@ -58,7 +58,7 @@ export function findNewViolation(before: Result, after: Result): Difference | un
   return { clause, kind: 'harm', claim }
 }
 
-function findKeptClaim(before: Result, after: Result): Difference | undefined {
+export function findKeptClaim(before: Result, after: Result): Difference | undefined {
   const claim = before.violated.find((one) => after.held.includes(one))
   if (!claim) return undefined
   const { en, fr } = quote(claim.title)
@@ -82,10 +82,18 @@ function judgeFailures(was: number, is: number, before: Result, after: Result): 
   return isMoreThanChance(was, is) && hasMoreSuccesses ? 'gain' : undefined
 }
 
+const failuresOf = ({ requests: { counts } }: Result): number => counts.failed + counts.unknown
+
+/** True if no more requests are failed or waiting than before, and not just because a crashed client has stopped sending. */
+function onlyWaitedBefore(before: Result, after: Result): boolean {
+  const unservedOf = (result: Result) => failuresOf(result) + result.requests.counts.waiting
+  return unservedOf(after) <= unservedOf(before) && after.requests.counts.succeeded >= before.requests.counts.succeeded
+}
+
 function compareFailures(before: Result, after: Result): Difference | undefined {
-  const failuresOf = ({ requests: { counts } }: Result) => counts.failed + counts.unknown
   const [was, is] = [failuresOf(before), failuresOf(after)]
   const kind = judgeFailures(was, is, before, after)
+  if (kind === 'harm' && onlyWaitedBefore(before, after)) return undefined
   const en: Forms = ['no request fails', '# request fails', '# requests fail']
   const fr: Forms = ['aucune requête n’échoue', '# requête échoue', '# requêtes échouent']
   return kind && { kind, clause: describeCount(is, was, en, fr) }

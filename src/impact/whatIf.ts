@@ -18,7 +18,14 @@ import { countLines, findCancelledLines, nameStoryLines } from './cancelledLines
 import { type Consequence, findConsequences } from './consequences.ts'
 import { createObserver } from './observer.ts'
 import { summarizeRequests } from './requestSummary.ts'
-import { compareBadResponses, type Difference, findNewViolation, listDifferences, type Result } from './runResult.ts'
+import {
+  compareBadResponses,
+  type Difference,
+  findKeptClaim,
+  findNewViolation,
+  listDifferences,
+  type Result,
+} from './runResult.ts'
 import { haveSameMessages } from './sameMessages.ts'
 import { findSettledEnd } from './settledEnd.ts'
 import { firstSentenceOf } from './status/fitSentences.ts'
@@ -99,17 +106,19 @@ export function describeNewSetting(original: Run, run: Run, pattern: Pattern, se
   return { says: withChange(cancelled.length > 0 ? cancelling : setting, main, other), until }
 }
 
-/** Answers the user's faults and repairs with a new violation or the final status, and at most one count. */
+/** Answers the user's faults and repairs with a new violation or the final status, and at most one comparison. */
 function answerTakeOver(before: Played, after: Played, pattern: Pattern, hasFault: boolean): Answer {
   const { level, says } = after.status
-  const difference = level === 'stopped' ? undefined : compareBadResponses(before, after)
-  const count = difference && !(hasFault && difference.kind === 'gain') && withChange(YOUR_CHANGE, difference)
+  const count = level === 'stopped' ? undefined : compareBadResponses(before, after)
+  // A fault gets no credit for a gain.
+  const difference = hasFault ? count?.kind === 'harm' && count : (findKeptClaim(before, after) ?? count)
+  const comparison = difference && withChange(YOUR_CHANGE, difference)
   const claim = findNewViolation(before, after)?.claim
-  if (claim) return { says: joinSentences([tellViolation(claim, after.run, pattern), count]), claim: claim.id }
+  if (claim) return { says: joinSentences([tellViolation(claim, after.run, pattern), comparison]), claim: claim.id }
   const isSame = level === before.status.level && says.en === before.status.says.en
   if (isSame && haveSameMessages(before.run, after.run, pattern)) return { says: SAME_MESSAGES }
   const status = isSame && level !== 'working' ? withOrWithout(says) : markSharedLoss(says, before.status)
-  return { says: joinSentences([status, count]), tellsStatus: true }
+  return { says: joinSentences([status, comparison]), tellsStatus: true }
 }
 
 /** The usual first words of a French status, which lose their capital after a colon. Any other may be a name. */

@@ -2,7 +2,10 @@
 import { describe, expect, test } from 'vitest'
 import { createObserver } from '../../src/impact/observer.ts'
 import { withRepairs } from '../../src/impact/withRepairs.ts'
+import { checkRun } from '../../src/runs/checkRun.ts'
 import { baselineOf, hasStoppedScript, listOwnLines } from '../../src/runs/storyScript.ts'
+import { addInterventions } from '../../src/session/edits.ts'
+import { runWithLine } from '../../src/session/linesTakenOver.ts'
 import { startTime } from '../../src/sim/intervention.ts'
 import { isFault } from '../../src/sim/interventionCategory.ts'
 import { printIntervention } from '../../src/sim/interventions/syntax/print.ts'
@@ -121,6 +124,21 @@ describe('the answer', () => {
     expect(idle.says).toMatch(/^Your change alters no message/)
   })
 
+  test('tells a repair which claim it has saved, unless the user has added a fault too', async () => {
+    const { says, add, answer } = await ask('cap/answer-or-be-right', 'reconciliation', 'heal at 2.05s')
+    expect(says).toMatch(/\. With your change, the claim “Consistency .*” is no longer violated\.$/)
+    add('delay +1ms on * from 2.1s')
+    expect(answer().says.en).not.toContain('no longer')
+  })
+
+  test('does not count as harm the failure of requests that only waited before', async () => {
+    const { says } = await ask('api-gateway/one-door', 'single-point-of-failure', 'restart gateway at NOW')
+    expect(says).not.toMatch(/fail instead/)
+    // These would have succeeded, although as many others are waiting when the baseline ends.
+    const crashed = await ask('retry/endless-rush', 'spare-capacity', 'crash client at 4.901s')
+    expect(crashed.says).toContain('5 requests fail instead of none')
+  })
+
   test('credits a repair with a gain, but not a fault', async () => {
     const path = 'circuit-breaker/when-a-service-fails'
     const { session, story, pattern, answer, add } = await startWhatIf(path)
@@ -165,6 +183,13 @@ describe('the story’s script', () => {
     expect(lines().slice(2)).toEqual(['crash s4 at 900ms', 'crash s5 at 900ms', 'restart s4 at 1s'])
   })
 
+  test('has stopped in the run against which a typed line is checked', async () => {
+    const { session, run, pattern } = await startWhatIf('two-phase-commit/nobody-knows', 'unlogged-decision')
+    const restart = { kind: 'restart', node: 'coordinator', at: 280_000 } as const
+    expect(checkRun(addInterventions(restart)(run()), pattern)).not.toEqual([])
+    expect(checkRun(runWithLine(restart, run(), session()), pattern)).toEqual([])
+  })
+
   test('keeps the plateau of a ramp, unless the user ends that ramp', async () => {
     const { add, lines, session, story, run, pattern } = await startWhatIf(RAMP)
     add('crash sheddable at 2s')
@@ -199,5 +224,56 @@ describe('the story’s script', () => {
     expect(run().interventions).toHaveLength(story.interventions.length)
     add('crash s3 at 1s')
     expect(lines().slice(2)).toEqual(['crash s4 at 800ms', 'crash s5 at 900ms', 'crash s3 at 1s'])
+  })
+})
+
+describe('the story’s next event', () => {
+  test.each([
+    {
+      step: ['paxos/how-paxos-works', 'learn', 'crash a2 at NOW'],
+      presses: [['crash a1 at 400ms', /^Only 1 of 3 acceptors is running.* A is chosen\.$/]],
+    },
+    {
+      step: ['partitioned-log/acknowledged-and-lost', 'acks-one', 'crash b2 at NOW'],
+      presses: [['crash b1 at 1.06s', /^Broker 3 became leader .* without the record .* acknowledged\.$/]],
+    },
+    {
+      step: ['transactional-outbox/save-and-publish', 'relay', 'crash broker at NOW'],
+      presses: [
+        ['crash service at 2.87s', /^The service is down/],
+        ['restart service at 3.55s', /^The broker is down\..* events wait in the outbox/],
+      ],
+    },
+  ] as const)('joins the user’s fault: $step', async ({ step: [path, step, line], presses }) => {
+    const { addNext, answer } = await ask(path, step, line)
+    for (const [added, says] of presses) {
+      expect(addNext()).toEqual([added])
+      expect(answer().says.en.replace(/\s/g, ' ')).toMatch(says)
+    }
+  })
+
+  test('skips a line that would cancel the user’s later crash, but adds the others of its instant', async () => {
+    const { addNext, lines } = await ask(RAFT, 'heartbeats', 'crash s3 at 800ms', 'crash s4 at 1s')
+    expect(addNext()).toEqual(['crash s5 at 900ms'])
+    expect(lines()).toContain('crash s4 at 1s')
+  })
+
+  test('skips a line that the run would refuse', async () => {
+    const { addNext } = await ask(RAFT, 'heartbeats', 'crash s4 at 800ms')
+    expect(addNext()).toEqual(['crash s5 at 900ms'])
+  })
+
+  test('is the user’s line, which an earlier edit keeps, and Undo takes back', async () => {
+    const { add, addNext, lines, session, story, run, pattern } = await ask(RAFT, 'heartbeats', 'crash s3 at 800ms')
+    const before = run()
+    const added = addNext()
+    expect(added).toEqual(['crash s4 at 900ms', 'crash s5 at 900ms'])
+    add('crash s2 at 650ms')
+    expect(lines()).toEqual(['crash s3 at 800ms', ...added, 'crash s2 at 650ms'])
+    expect(listOwnLines(story, run(), pattern)).toHaveLength(4)
+    session().undo()
+    session().undo()
+    expect(run()).toEqual(before)
+    expect(addNext()).toEqual(added)
   })
 })
