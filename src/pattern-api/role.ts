@@ -2,10 +2,12 @@
 
 import type { AnyStateMachine, ContextFrom } from 'xstate'
 import type { Json } from '../sim/json.ts'
+import type { Possibilities } from '../sim/machine/applySettings.ts'
 import type { Role as NodeRole, Program } from '../sim/model.ts'
 import type { NodeMachine } from '../sim/node.ts'
 import type { NodeSnapshot } from '../sim/replay/nodeSnapshot.ts'
 import type { RunSnapshot } from '../sim/replay/runSnapshot.ts'
+import type { Settings } from '../sim/run.ts'
 import type { TraceEvent } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { MessageName } from '../text/messageNames.ts'
@@ -113,6 +115,8 @@ export interface Role<Context = unknown> extends NodeRole {
    * them.
    */
   readonly states: Readonly<Record<string, StateStyle>>
+  /** Says which of its machine's events and guards the settings allow. Its statechart leaves out the others. */
+  possible?(settings: Settings, variant: string): Possibilities
   /** Titles of the fields that `show` returns. A field without a title appears under its key. */
   readonly fields?: Readonly<Record<string, LocalizedText>>
   /** By field: the display names of its values, or of the values in its record. */
@@ -161,6 +165,11 @@ export function defineRole<
 >(role: RoleDefinition<Machine, Fields>): Role<ContextOf<Machine>> {
   const { show = () => ({}), states = DEFAULT_STYLES } = role
   return { ...role, show, states } as Role<ContextOf<Machine>>
+}
+
+/** For a role's `possible`: the guard always has this value, so its statechart drops it, with the other branch. */
+export function decidedGuard(guard: string, holds: boolean): Possibilities {
+  return { [guard]: holds, [`not ${guard}`]: !holds }
 }
 
 /** A mistake in a pattern's roles, or in a draft. Its message is for the pattern's author, in English. */

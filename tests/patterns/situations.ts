@@ -6,6 +6,7 @@ import { lastWritten } from '../../src/app/display/narration/describeRecords.ts'
 import type { Chart } from '../../src/pattern-api/chart.ts'
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import { defaultRun } from '../../src/pattern-api/initialRuns.ts'
+import type { Role } from '../../src/pattern-api/role.ts'
 import { resolveSettings } from '../../src/pattern-api/settings.ts'
 import {
   type RunResult,
@@ -19,7 +20,6 @@ import { mergeCoverage } from '../../src/sim/coverage.ts'
 import type { Intervention } from '../../src/sim/intervention.ts'
 import { parseScript } from '../../src/sim/interventions/syntax/parse.ts'
 import { activeStates, inferTransitions, stimulusOf } from '../../src/sim/machine/inferTransitions.ts'
-import { hasStatechart, statechartOf } from '../../src/sim/machine/statechart.ts'
 import { createTraceBuffer } from '../../src/sim/replay/traceBuffer.ts'
 import type { Run } from '../../src/sim/run.ts'
 import { createSimulation } from '../../src/sim/simulation.ts'
@@ -42,6 +42,7 @@ import { findGrammarFaults } from './grammar.ts'
 import { testHarms } from './harms.ts'
 import { testImpacts } from './impacts.ts'
 import { loadPicture, toRecordedRun } from './pictures.ts'
+import { chartWith, findRuledOutTaken } from './ruledOut.ts'
 import { type PictureSample, samplesAt } from './sample.ts'
 import { findUnstyledMessages } from './shape/roles.ts'
 import { testShowMe } from './showMe.ts'
@@ -75,6 +76,7 @@ export function testSituations(pattern: Pattern): (id: string) => ChartedResult 
         expect(findUnstyledMessages(pattern, result)).toEqual([])
         expect(findUndeclaredDisks(pattern, result), 'Set `usesDisk` on these roles.').toEqual([])
         expect(findUnexplainedStateChanges(pattern, result)).toEqual([])
+        expect(findRuledOutTaken(pattern, result)).toEqual([])
         expect(findUndeclaredNearMisses(pattern, result)).toEqual([])
       },
     )
@@ -219,6 +221,7 @@ function expectTransitionsCovered(pattern: Pattern): void {
       ...checkRun(result.run, pattern).map(({ why }) => why.en),
       ...result.trace.filter(({ type }) => type === 'limit'),
       ...findGuaranteeViolations(pattern, result).map((claim) => `${claim} is violated although its assumptions hold.`),
+      ...findRuledOutTaken(pattern, result),
       ...findMissedTargets(pattern, run.reaches ?? {}, result.coverage),
     ]
     expect.soft(problems, `${file}, run ${index + 1}`).toEqual([])
@@ -249,8 +252,8 @@ function findUnexplainedStateChanges(pattern: Pattern, { run, settings, trace }:
   const { nodes } = pattern.topology(settings, run.variant, run.seed)
   const charts = new Map(
     nodes.flatMap(({ id, role }) => {
-      const machine = pattern.roles[role]?.machine
-      return machine && hasStatechart(machine) ? [[id, statechartOf(machine)]] : []
+      const chart = chartWith(pattern.roles[role] as Role, settings, run.variant)
+      return chart ? [[id, chart]] : []
     }),
   )
   const problems = new Set<string>()

@@ -81,7 +81,7 @@ export function sameHandlerFor<Handler>(types: object, handler: Handler): Record
 }
 
 interface DerivedState<Context> {
-  /** The name of the condition. The statechart view shows it on the arrows that lead to the state. */
+  /** The name of the condition. The statechart shows it under the state's name. */
   readonly guard: string
   readonly when: (context: Context) => boolean
 }

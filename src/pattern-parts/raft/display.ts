@@ -1,5 +1,5 @@
-// The titles and tones of a Raft node's states, fields and messages.
-import type { Role } from '../../pattern-api/role.ts'
+// The titles and tones of a Raft node's states, fields and messages, and what its settings leave of its statechart.
+import { decidedGuard, type Role } from '../../pattern-api/role.ts'
 import { voterFields } from './trace.ts'
 
 export const RAFT_DISPLAY = {
@@ -10,6 +10,15 @@ export const RAFT_DISPLAY = {
     candidate: { title: { en: 'candidate', fr: 'candidat' }, tone: 'trying' },
     leader: { title: { en: 'leader', fr: 'leader' }, tone: 'leading' },
   },
+  possible: ({ preVote, checkQuorum, heartbeatInterval }) => ({
+    ...decidedGuard('preVote', preVote !== false),
+    PreVote: preVote !== false,
+    PreVoteResponse: preVote !== false,
+    leaderHeard: checkQuorum !== false,
+    // Without heartbeats, neither timer is started.
+    quorumTimeout: checkQuorum !== false && heartbeatInterval !== 0,
+    electionTimeout: heartbeatInterval !== 0,
+  }),
   fields: {
     term: { en: 'Term', fr: 'Mandat' },
     votedFor: { en: 'Voted for', fr: 'A voté pour' },

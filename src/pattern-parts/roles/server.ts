@@ -220,6 +220,7 @@ export function createServerRole<Data = unknown, S extends Settings = Settings, 
     fixed,
     ...behaviour
   } = options as unknown as ServerOptions<Data, S, Untyped>
+  const { workers = (settings: S) => fixed?.workers ?? Number(settings.workers) } = behaviour
   return defineRole({
     title: title ?? { en: 'Server', fr: 'Serveur' },
     machine: serverMachine<Data, S>({
@@ -227,10 +228,11 @@ export function createServerRole<Data = unknown, S extends Settings = Settings, 
       responses: { request: { type: 'response' } },
       errors: { request: { type: 'error' } },
       durationMs: (settings, random) => workMs(Number(fixed?.serviceTimeMs ?? settings.serviceTime), random, settings),
-      workers: (settings) => fixed?.workers ?? Number(settings.workers),
+      workers,
       queueSize: (settings) => fixed?.queue ?? Number(settings.queue),
       ...behaviour,
     }),
+    possible: (settings: S) => ({ workerFree: workers(settings) > 1 }),
     answersErrors: true,
     work: 'light',
     show: serverFields.show,

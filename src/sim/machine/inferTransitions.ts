@@ -131,7 +131,9 @@ function findCandidates(
   active: ReadonlySet<string>,
   matches: (transition: ChartTransition) => boolean,
 ) {
-  return chart.transitions.filter((transition) => active.has(transition.source) && matches(transition))
+  return chart.transitions.filter(
+    (transition) => !transition.ruledOut && active.has(transition.source) && matches(transition),
+  )
 }
 
 function needsEvent({ trigger }: ChartTransition): boolean {
@@ -179,13 +181,13 @@ function findEventlessPath(
   ]
   for (let depth = 0; depth < chart.states.length; depth++) {
     paths = paths.flatMap(({ active, triggered, eventless }) =>
-      chart.transitions
-        .filter(({ trigger, source, targets }) => trigger.kind === 'always' && targets.length > 0 && active.has(source))
-        .map((transition) => ({
+      findCandidates(chart, active, ({ trigger, targets }) => trigger.kind === 'always' && targets.length > 0).map(
+        (transition) => ({
           active: applyTransition(chart, active, transition),
           triggered,
           eventless: [...eventless, transition.id],
-        })),
+        }),
+      ),
     )
     const complete = paths.filter(({ active }) => [...after].every((path) => active.has(path)))
     if (complete.length === 0) continue

@@ -44,10 +44,11 @@ const machine = setup({
 })
 
 const describeTransitions = ({ transitions }: Statechart) =>
-  transitions.map(({ source, targets, trigger, guard, reenters, ignores, otherwise }) => {
+  transitions.map(({ source, targets, trigger, guard, reenters, ignores, earlierGuards }) => {
     const on =
       trigger.kind === 'event' ? trigger.name : trigger.kind === 'after' ? `after ${trigger.delay}` : trigger.kind
-    const flags = [guard && `[${guard}]`, reenters && 'again', ignores && 'ignored', otherwise && 'else']
+    const otherwise = guard === null && earlierGuards.length > 0 && `else (${earlierGuards.join(', ')})`
+    const flags = [guard && `[${guard}]`, reenters && 'again', ignores && 'ignored', otherwise]
     return [source, on, `→ ${targets.join('+')}`, ...flags.filter(Boolean)].join(' ')
   })
 
@@ -84,7 +85,7 @@ test('lists every transition with its trigger, guard and targets', () => {
       ' anything →  [not ready] ignored',
       'off start → on [ready and not full]',
       'off start → on.deep [over]',
-      'off start → done else',
+      'off start → done else (ready and not full, over)',
       'off again → off again',
       'off stay → ',
       'off after lease → on',

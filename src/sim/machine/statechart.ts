@@ -23,6 +23,8 @@ export interface ChartState {
   readonly initial: boolean
   /** For a history state, true if it also remembers nested states. */
   readonly deep: boolean
+  /** For a state that `reducerMachine` derives, the guard of the transitions that lead to it. Otherwise null. */
+  readonly condition: string | null
 }
 
 /**
@@ -47,10 +49,12 @@ export interface ChartTransition {
   readonly reenters: boolean
   /** True if the transition has neither a target nor actions, so it only consumes its trigger. */
   readonly ignores: boolean
-  /** True for the "else" branch, which is taken when all earlier guards for the same trigger fail. */
-  readonly otherwise: boolean
+  /** The state's earlier guards for the same trigger, which must all fail. With no `guard`, this is their "else". */
+  readonly earlierGuards: readonly string[]
   /** True if `reducerMachine` generated this transition between two of its derived states. */
   readonly derived: boolean
+  /** Set by `applySettings` if no run with those settings can take it. */
+  readonly ruledOut?: true
 }
 
 export interface Statechart {
@@ -80,7 +84,7 @@ export function statechartOf(machine: AnyStateMachine): Statechart {
     ...transition,
     id,
   }))
-  const chart = { id: machine.id, states: nodes.map(stateOf), transitions }
+  const chart = { id: machine.id, states: nodes.map((node) => stateOf(node, transitions)), transitions }
   charts.set(machine, chart)
   return chart
 }
@@ -89,15 +93,17 @@ function pathOf(node: AnyStateNode): string {
   return node.path.join('.')
 }
 
-function stateOf(node: AnyStateNode): ChartState {
+function stateOf(node: AnyStateNode, transitions: readonly ChartTransition[]): ChartState {
   const { parent } = node
+  const path = pathOf(node)
   return {
-    path: pathOf(node),
+    path,
     key: node.key,
     kind: node.type,
     parent: parent ? pathOf(parent) : null,
     initial: parent?.type === 'compound' && parent.initial.target?.includes(node) === true,
     deep: node.history === 'deep',
+    condition: transitions.find(({ derived, targets }) => derived && targets.includes(path))?.guard ?? null,
   }
 }
 
@@ -105,7 +111,7 @@ type TransitionWithoutId = Omit<ChartTransition, 'id'>
 
 function transitionOf(definition: Definition, index: number, definitions: readonly Definition[]): TransitionWithoutId {
   const { source: node, eventType, target, reenter, guard, actions } = definition
-  const previous = definitions[index - 1]
+  const earlier = definitions.slice(0, index).filter((other) => other.source === node && other.eventType === eventType)
   const source = pathOf(node)
   const targets = (target ?? []).map((targetNode: AnyStateNode) => pathOf(targetNode))
   // A self-transition that does not re-enter stays in its state.
@@ -117,7 +123,7 @@ function transitionOf(definition: Definition, index: number, definitions: readon
     guard: guard === undefined ? null : guardName(guard),
     reenters: targets.includes(source) && reenter,
     ignores: targets.length === 0 && actions.length === 0,
-    otherwise: guard === undefined && previous?.source === node && previous.eventType === eventType,
+    earlierGuards: earlier.flatMap((other) => (other.guard === undefined ? [] : guardName(other.guard))),
     derived: isDerived(definition),
   }
 }
@@ -141,7 +147,7 @@ function historyDefault(node: AnyStateNode): TransitionWithoutId[] {
       guard: null,
       reenters: false,
       ignores: false,
-      otherwise: false,
+      earlierGuards: [],
       derived: false,
     },
   ]

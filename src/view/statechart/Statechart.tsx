@@ -1,6 +1,6 @@
 // Draws a statechart, with the active states in their tones and the last transition highlighted. The small version
 // labels only the transition just taken and those that leave the hovered, focused or selected state. The full version
-// labels every arrow.
+// labels every arrow, except the derived ones.
 import { type KeyboardEvent, memo, useMemo, useRef, useState } from 'react'
 import type { Tone } from '../../pattern-api/role.ts'
 import type { Statechart as Chart } from '../../sim/machine/statechart.ts'

@@ -1,4 +1,4 @@
-// Draws one state: its box (or its frame, if it has child states), its name, and the marker of an initial state.
+// Draws one state: its box (or its frame, if it has child states), its name, its condition and the marker of an initial state.
 import { type CSSProperties, useContext } from 'react'
 import type { Tone } from '../../pattern-api/role.ts'
 import { PADDING } from './boxContent.ts'
@@ -36,10 +36,10 @@ export function StatechartBox({
   ...callbacks
 }: Props) {
   const { x, y, width, height, isCompound, isAnyState, state, content } = box
-  const { title, lines } = content
+  const { title, condition, lines } = content
   const unreached = useContext(UnreachedContext)
   const cornerRadius = state.kind === 'history' ? height / 2 : 8
-  const titleBottom = y + PADDING.y + title.length * LINE_HEIGHT
+  const titleBottom = y + PADDING.y + (title.length + (condition === '' ? 0 : 1)) * LINE_HEIGHT
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no button
     <g
@@ -90,6 +90,17 @@ export function StatechartBox({
           {line}
         </text>
       ))}
+      {condition !== '' && (
+        <text
+          className={styles.condition}
+          x={titleX}
+          y={titleBottom - LINE_HEIGHT / 2}
+          textAnchor="middle"
+          dominantBaseline="central"
+        >
+          {condition}
+        </text>
+      )}
       {lines.length > 0 && (
         <>
           <path className={styles.divider} d={`M${x} ${titleBottom + PADDING.y / 2}h${width}`} />

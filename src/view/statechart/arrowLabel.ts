@@ -1,5 +1,6 @@
 // The label of an arrow: two of its transitions at most, and a count of the others. All lengths are in px.
-import { sort } from 'd3-array'
+import { greatest, group, sort } from 'd3-array'
+import type { ChartTransition, Statechart } from '../../sim/machine/statechart.ts'
 import type { Size } from '../geometry/boxes.ts'
 import { type LabelLine, labelSizeOf } from './boxContent.ts'
 import { textWidth } from './measureText.ts'
@@ -19,6 +20,21 @@ export interface LabelRoom extends Size {
 const MAX_NAMED = 2
 export const COUNT_GAP = 8
 
+/**
+ * Returns the transitions that an arrow names or counts, starting with those that share its most frequent guard. A
+ * derived transition has no label, because its target shows the condition.
+ */
+export function transitionsToName({ transitions }: Statechart, ids: readonly number[]): ChartTransition[] {
+  const written = transitions.filter(({ id, derived }) => !derived && ids.includes(id))
+  // A transition that has no guard, and negates none, is alone in its group.
+  const byGuard = group(
+    written,
+    ({ id, guard, earlierGuards }) => guard ?? (earlierGuards.map((name) => `not ${name}`).join() || id),
+  )
+  const first = greatest(byGuard.values(), ({ length }) => length) ?? []
+  return [...new Set([...first, ...written])]
+}
+
 export function createArrowLabel(lines: readonly LabelLine[], omitted: number): ArrowLabel {
   const { width, height } = labelSizeOf(lines)
   const lastWidth = labelSizeOf(lines.slice(-1)).width + countWidthOf(omitted)
@@ -36,7 +52,7 @@ export function labelRoomFor(transitions: LabelRoom['transitions']): LabelRoom {
   return { transitions, width, height: labelSizeOf(tallest.flat()).height }
 }
 
-/** Returns the label that names the `highlighted` transitions, or else the first ones, in the machine's order. */
+/** Returns the label that names the `highlighted` transitions, or else the first ones. */
 export function chooseArrowLabel({ transitions }: LabelRoom, highlighted: ReadonlySet<number>): ArrowLabel {
   const ranked = sort(transitions, (lines) => (lines.some(({ label }) => highlighted.has(label.id)) ? 0 : 1))
   const named = transitions.filter((lines) => ranked.indexOf(lines) < MAX_NAMED)

@@ -20,6 +20,8 @@ export interface TransitionLabel {
 export interface Labeller {
   readonly title: (state: ChartState) => string
   readonly label: (transition: ChartTransition) => TransitionLabel
+  /** Returns the label's guard, in which an `[else]` also names the guards that it negates. */
+  readonly fullGuard: (transition: ChartTransition) => string
   readonly anyState: string
 }
 
@@ -32,6 +34,8 @@ export interface LabelLine {
 
 export interface BoxContent {
   readonly title: readonly string[]
+  /** A derived state's condition, which goes under its name, or ''. */
+  readonly condition: string
   readonly lines: readonly LabelLine[]
   readonly width: number
   readonly height: number
@@ -69,21 +73,24 @@ export function labelSizeOf(lines: readonly LabelLine[]): { readonly width: numb
 /** Padding inside a compound state, below its title. */
 export const FRAME_PADDING = { top: 2, side: 14, bottom: 14 }
 
-/** Measures a state's box. `lines` are listed under its name. */
+/** Measures a state's box. `lines` are listed under its name and its condition. */
 export function measureBoxContent(
   state: ChartState,
   name: string,
   lines: readonly LabelLine[],
   maxTitleWidth: number,
 ): BoxContent {
-  const title = wrapText(name, (line) => textWidth(line) <= maxTitleWidth)
+  const condition = state.condition === null ? '' : `[${state.condition}]`
+  const title = wrapText(name, (line) => textWidth(line) <= Math.max(maxTitleWidth, textWidth(condition)))
+  const heading = condition === '' ? title : [...title, condition]
   const block = lines.length > 0 ? labelSizeOf(lines) : { width: 0, height: 0 }
   const minWidth = state.kind === 'history' ? 0 : MIN_CONTENT_WIDTH
   return {
     title,
+    condition,
     lines,
     // The box has its own padding, so the 8 px that `labelSizeOf` adds are removed.
-    width: Math.max(minWidth, ...title.map(textWidth), block.width - 8) + 2 * PADDING.x,
-    height: title.length * LINE_HEIGHT + 2 * PADDING.y + (lines.length > 0 ? block.height + PADDING.y : 0),
+    width: Math.max(minWidth, ...heading.map(textWidth), block.width - 8) + 2 * PADDING.x,
+    height: heading.length * LINE_HEIGHT + 2 * PADDING.y + (lines.length > 0 ? block.height + PADDING.y : 0),
   }
 }

@@ -1,11 +1,13 @@
-// Lays out the machine of every role that has a statechart, plus two test machines. Each layout must contain all the
-// states of the machine's definition and all that changes them, without overlaps, and must fit its frame.
+// Lays out the machine of every role that has a statechart, whole and as each choice of settings narrows it, plus two
+// test machines. Each layout must contain all its states and all that changes them, without overlaps, and fit its frame.
 // @module-tag long
 import { assert, describe, expect, test } from 'vitest'
 import { type AnyStateMachine, setup } from 'xstate'
+import { chartWith, choicesFor } from '../../../tests/patterns/ruledOut.ts'
 import { CHART_FRAME } from '../../../tests/tools/chartFrame.ts'
+import { resolveSettings } from '../../pattern-api/settings.ts'
 import { registry } from '../../patterns/registry.ts'
-import { hasStatechart, statechartOf, UNNAMED } from '../../sim/machine/statechart.ts'
+import { hasStatechart, type Statechart, statechartOf, UNNAMED } from '../../sim/machine/statechart.ts'
 import { type Box, overlaps, type Point, pad } from '../geometry/boxes.ts'
 import { chooseArrowLabel } from './arrowLabel.ts'
 import { LOOP_WIDTH, PADDING } from './boxContent.ts'
@@ -77,6 +79,29 @@ const machines: [name: string, machine: AnyStateMachine, metadata: RoleMetadata]
     ),
   ),
 ]
+
+type Case = [name: string, machine: AnyStateMachine, metadata: RoleMetadata, chart: Statechart]
+
+const narrowed = patterns.flatMap((pattern) =>
+  Object.entries(pattern.roles).flatMap(([id, role]) => {
+    const { machine, states, actions = {} } = role
+    if (!role.possible || !hasStatechart(machine)) return []
+    const distinct = new Map<string, Case>()
+    for (const { variant, parameters } of choicesFor(pattern, role)) {
+      const chart = chartWith(role, resolveSettings(pattern, variant, parameters), variant) as Statechart
+      const name = `${pattern.card.id}, ${id}, ${variant} ${JSON.stringify(parameters)}`
+      distinct.set(JSON.stringify(chart), [
+        name,
+        machine,
+        { stateStyles: states, messages: pattern.messages, actions },
+        chart,
+      ])
+    }
+    distinct.delete(JSON.stringify(statechartOf(machine)))
+    return [...distinct.values()]
+  }),
+)
+const cases = [...machines.map((entry): Case => [...entry, statechartOf(entry[1])]), ...narrowed]
 
 interface Config {
   readonly states?: Readonly<Record<string, Config>>
@@ -161,9 +186,14 @@ function isInside({ x, y, width, height }: Box, layout: ChartLayout): boolean {
   return x >= 0 && y >= 0 && x + width <= layout.width && y + height <= layout.height
 }
 
-describe.each(machines)('statechart layout: %s', (_, machine, metadata) => {
-  const chart = statechartOf(machine)
-  const expectedCounts = countInConfig(machine.config as Config)
+const isDerived = ({ transitions }: Statechart, { ids }: Pick<PlacedEdge, 'ids'>) =>
+  ids.every((id) => transitions[id]?.derived)
+
+describe.each(cases)('statechart layout: %s', (_, machine, metadata, chart) => {
+  const counts = countInConfig(machine.config as Config)
+  const statesLeftOut = statechartOf(machine).states.length - chart.states.length
+  const expectedCounts = { ...counts, states: counts.states - statesLeftOut }
+  const possible = chart.transitions.filter(({ ruledOut }) => !ruledOut)
 
   test('all guards in a pattern’s machine have names', () => {
     if (machine === nestedMachine) return
@@ -177,6 +207,10 @@ describe.each(machines)('statechart layout: %s', (_, machine, metadata) => {
         fitFullChart(chart, createLabeller(metadata, lang), CHART_FRAME).layout,
       ))
         for (const id of ids) {
+          if (isDerived(chart, { ids })) {
+            expect(room).toBeNull()
+            continue
+          }
           assert(room)
           const { lines, more, width, height } = chooseArrowLabel(room, new Set([id]))
           const named = new Set(lines.map(({ label }) => label.id))
@@ -196,7 +230,7 @@ describe.each(machines)('statechart layout: %s', (_, machine, metadata) => {
       expect(layout.boxes.filter(({ isAnyState }) => !isAnyState)).toHaveLength(Math.max(1, expectedCounts.states))
       expect(chart.transitions).toHaveLength(expectedCounts.transitions)
       const listed = layout.boxes.flatMap(({ content }) => content.lines.map(({ label }) => label.id))
-      const expected = chart.transitions.filter(({ targets }) => targets.length > 0 || expectedCounts.states <= 1)
+      const expected = possible.filter(({ targets }) => targets.length > 0 || expectedCounts.states <= 1)
       expect(new Set([...listed, ...arrowsOf(layout).flatMap(({ ids }) => ids)])).toEqual(
         new Set(expected.map(({ id }) => id)),
       )
@@ -216,7 +250,7 @@ describe.each(machines)('statechart layout: %s', (_, machine, metadata) => {
       expect(layout.width * zoom).toBeLessThanOrEqual(PANEL_WIDTH)
       expect(14 * zoom, 'the size of its text').toBeGreaterThanOrEqual(10)
       expect(layout.boxes.filter(({ isAnyState }) => !isAnyState)).toHaveLength(Math.max(1, expectedCounts.states))
-      const external = chart.transitions.filter(({ source, targets }) => targets.some((target) => target !== source))
+      const external = possible.filter(({ source, targets }) => targets.some((target) => target !== source))
       expect(new Set(layout.edges.flatMap(({ ids }) => ids))).toEqual(new Set(external.map(({ id }) => id)))
       expect(findOverlaps(obstaclesOf(layout))).toEqual([])
       expect(findEdgeCollisions(layout)).toEqual([])
@@ -231,7 +265,10 @@ describe.each(machines)('statechart layout: %s', (_, machine, metadata) => {
           chooseEdgesToLabel(layout, chart, labeller, highlighted, null),
           bounds,
         )
-        expect([floatingLabel?.lines[0]?.label.id, others]).toEqual([ids[0], []])
+        expect([floatingLabel?.lines[0]?.label.id, others]).toEqual([
+          isDerived(chart, { ids }) ? undefined : ids[0],
+          [],
+        ])
         if (!floatingLabel || machine === nestedMachine) continue
         expect(
           layout.boxes.filter((box) => !box.isCompound && overlaps(box, floatingLabel)).map(({ id }) => id),
@@ -245,9 +282,8 @@ describe.each(machines)('statechart layout: %s', (_, machine, metadata) => {
   )
 })
 
-describe.each(machines)('floating labels: %s', (_, machine, metadata) => {
+describe.each(cases)('floating labels: %s', (_, machine, metadata, chart) => {
   test('the outgoing edges of a hovered or selected state are labelled first, and no labels overlap', () => {
-    const chart = statechartOf(machine)
     const labeller = createLabeller(metadata, 'en')
     const { layout } = fitSmallChart(chart, labeller, PANEL_WIDTH)
     const bounds = {
@@ -262,7 +298,10 @@ describe.each(machines)('floating labels: %s', (_, machine, metadata) => {
         chooseEdgesToLabel(layout, chart, labeller, allIds, id),
         bounds,
       )
-      if (machine !== nestedMachine && layout.edges.some((edge) => sourceBoxId(edge) === id)) {
+      if (
+        machine !== nestedMachine &&
+        layout.edges.some((edge) => sourceBoxId(edge) === id && !isDerived(chart, edge))
+      ) {
         expect(sourceBoxId(floatingLabels[0]?.edge as PlacedEdge), id).toBe(id)
       }
       const rects = [...leaves, ...floatingLabels]

@@ -2,7 +2,7 @@
 // everywhere, because text widths come from measureText.ts and not from the DOM.
 import type { ChartState, ChartTransition, Statechart } from '../../sim/machine/statechart.ts'
 import { type Box, boxAround, type Point, type Size } from '../geometry/boxes.ts'
-import { type LabelRoom, labelRoomFor } from './arrowLabel.ts'
+import { type LabelRoom, labelRoomFor, transitionsToName } from './arrowLabel.ts'
 import { attachEdges, isAncestor } from './attachEdges.ts'
 import {
   type BoxContent,
@@ -95,8 +95,8 @@ interface LayoutContext {
   readonly labels: readonly (LabelRoom | null)[]
   readonly labeller: Labeller
   readonly style: ChartStyle
-  /** Returns the label of these transitions, or null if the chart has no labels. */
-  readonly labelOf: (ids: readonly number[]) => LabelRoom | null
+  /** Returns the label of these transitions, or null if there are none or the chart has no labels. */
+  readonly labelOf: (named: readonly ChartTransition[]) => LabelRoom | null
   /** Returns the side through which a segment crosses its parent's border. */
   readonly side: (segment: EdgeSegment) => Side
 }
@@ -114,12 +114,10 @@ interface MeasuredBox extends Size {
 
 export function layOutChart(chart: Statechart, labeller: Labeller, style: ChartStyle): ChartLayout {
   const { maxLabelWidth } = style
-  const labelOf = (ids: readonly number[]) =>
-    maxLabelWidth === undefined
+  const labelOf = (named: readonly ChartTransition[]) =>
+    maxLabelWidth === undefined || named.length === 0
       ? null
-      : labelRoomFor(
-          ids.map((id) => toLabelLines(labeller.label(chart.transitions[id] as ChartTransition), maxLabelWidth)),
-        )
+      : labelRoomFor(named.map((transition) => toLabelLines(labeller.label(transition), maxLabelWidth)))
   const states = new Map(chart.states.map((state) => [state.path, state]))
   const transitions = groupTransitions(chart)
   const context: LayoutContext = {
@@ -127,7 +125,7 @@ export function layOutChart(chart: Statechart, labeller: Labeller, style: ChartS
     states,
     transitions,
     segments: transitions.edges.flatMap((edge, index) => splitIntoSegments(edge, index, states)),
-    labels: transitions.edges.map(({ ids }) => labelOf(ids)),
+    labels: transitions.edges.map(({ ids }) => labelOf(transitionsToName(chart, ids))),
     labeller,
     style,
     labelOf,
@@ -154,7 +152,7 @@ function measureBox(context: LayoutContext, state: ChartState): MeasuredBox {
   const { chart, transitions, labeller, style, labels, labelOf, side } = context
   const childStates = chart.states.filter(({ parent }) => parent === state.path)
   const loopIds = transitions.loops.get(state.path)
-  const loop = loopIds ? { ids: loopIds, label: labelOf(loopIds) } : null
+  const loop = loopIds ? { ids: loopIds, label: labelOf(transitionsToName(chart, loopIds)) } : null
   // A machine with a single state has nothing else to show than its internal transitions.
   const isOnlyState = childStates.length === 0 && chart.states.length <= 2
   const lines = isOnlyState ? labelOf(transitions.internal)?.transitions.flat() : undefined
@@ -183,9 +181,15 @@ function measureBox(context: LayoutContext, state: ChartState): MeasuredBox {
     ...leaf,
     level,
     children,
-    width: Math.max(content.width, width + 2 * padding.side),
+    width: Math.max(widthForName(content, level), width + 2 * padding.side),
     height: height + padding.top + padding.bottom,
   }
+}
+
+/** Returns the width of a frame in which its name fits beside an edge that crosses its top border. */
+function widthForName(name: Size, { width, segments }: Level): number {
+  const crossings = segments.flatMap(({ points }) => points.filter(({ y }) => y < 0))
+  return Math.max(name.width, ...crossings.map(({ x }) => 2 * (name.width - Math.abs(x - width / 2))))
 }
 
 const sizeOf = ({ width, height }: Size): Size => ({ width, height })

@@ -1,7 +1,8 @@
-// Builds the accessible name of a state: its title, its attributes and its outgoing transitions.
+// Builds the accessible name of a state: its title, its condition, its attributes and its outgoing transitions.
 
-import type { ChartTransition, Statechart } from '../../sim/machine/statechart.ts'
+import type { Statechart } from '../../sim/machine/statechart.ts'
 import type { Unreached } from '../../sim/machine/unreached.ts'
+import { transitionsToName } from './arrowLabel.ts'
 import type { Labeller } from './boxContent.ts'
 import { type ChartLayout, type StateBox, sourceBoxId } from './chartLayout.ts'
 import { formatLabel } from './labeller.ts'
@@ -17,7 +18,7 @@ interface Context {
 }
 
 export function describeState(
-  { id, isAnyState, state, loop }: StateBox,
+  { id, isAnyState, state, content, loop }: StateBox,
   { chart, layout, labeller, texts, active, unreached }: Context,
 ): string {
   const titleOf = (path: string) => {
@@ -26,11 +27,11 @@ export function describeState(
   }
   const arrows = layout.edges.filter((edge) => sourceBoxId(edge) === id)
   const exits = (loop ? [...arrows, { target: state.path, ids: loop.ids }] : arrows).map(({ target, ids }) => {
-    const labels = ids.map((transitionId) => {
-      const label = formatLabel(labeller.label(chart.transitions[transitionId] as ChartTransition))
-      return unreached?.transitions.has(transitionId) ? texts.unreachedTransition(label) : label
+    const labels = transitionsToName(chart, ids).map((transition) => {
+      const label = formatLabel(labeller.label(transition))
+      return unreached?.transitions.has(transition.id) ? texts.unreachedTransition(label) : label
     })
-    return texts.exit(titleOf(target), labels.join(', '))
+    return labels.length === 0 ? titleOf(target) : texts.exit(titleOf(target), labels.join(', '))
   })
   if (isAnyState) return texts.describeState(labeller.anyState, [], exits)
   // If the parent state has an "any state" box, that box's transitions also apply to this state.
@@ -44,7 +45,7 @@ export function describeState(
     unreached?.states.has(state.path) ? texts.unreached : '',
   ]
   return texts.describeState(
-    labeller.title(state),
+    `${labeller.title(state)} ${content.condition}`.trim(),
     attributes.filter((attribute) => attribute !== ''),
     exits,
   )

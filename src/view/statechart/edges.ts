@@ -1,6 +1,6 @@
 // Groups a statechart's transitions for drawing. Transitions with the same source and target share an edge. An edge
 // that crosses the borders of compound states is split into one segment per state.
-import type { ChartState, Statechart } from '../../sim/machine/statechart.ts'
+import type { ChartState, ChartTransition, Statechart } from '../../sim/machine/statechart.ts'
 
 /** An arrow between two states. An edge from a state to one of its descendants starts at its "any state" box. */
 export interface Edge {
@@ -30,16 +30,18 @@ export interface GroupedTransitions {
   readonly edges: readonly Edge[]
   /** Ids of the self-transitions, by state path. */
   readonly loops: ReadonlyMap<string, readonly number[]>
-  /** Ids of the transitions without a target. */
-  readonly internal: readonly number[]
+  /** The transitions without a target. */
+  readonly internal: readonly ChartTransition[]
 }
 
 export function groupTransitions({ transitions }: Statechart): GroupedTransitions {
   const edges = new Map<string, { source: string; target: string; ids: number[] }>()
   const loops = new Map<string, number[]>()
-  const internal: number[] = []
-  for (const { id, source, targets } of transitions) {
-    if (targets.length === 0) internal.push(id)
+  const internal: ChartTransition[] = []
+  for (const transition of transitions) {
+    const { id, source, targets, ruledOut } = transition
+    if (ruledOut) continue
+    if (targets.length === 0) internal.push(transition)
     for (const target of targets) {
       if (target === source) loops.set(source, [...(loops.get(source) ?? []), id])
       else {

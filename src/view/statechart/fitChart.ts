@@ -22,7 +22,7 @@ const FULL_STYLES = [400, 230, 0].map(
   (maxLabelWidth): ChartStyle => ({
     maxTitleWidth: 180,
     maxLabelWidth,
-    spacing: { nodesep: 24, edgesep: 14, ranksep: 56 },
+    spacing: { nodesep: 20, edgesep: 12, ranksep: 56 },
   }),
 )
 

@@ -2,9 +2,9 @@
 // where it covers neither states nor other labels. All lengths are in px.
 import { pairs } from 'd3-array'
 import { shortenToFit } from '../../drawing/canvas/textWidth.ts'
-import type { ChartTransition, Statechart } from '../../sim/machine/statechart.ts'
+import type { Statechart } from '../../sim/machine/statechart.ts'
 import { overlaps, type Point } from '../geometry/boxes.ts'
-import { type ArrowLabel, countWidthOf, createArrowLabel } from './arrowLabel.ts'
+import { type ArrowLabel, countWidthOf, createArrowLabel, transitionsToName } from './arrowLabel.ts'
 import { ICON_WIDTH, type Labeller, type TransitionLabel } from './boxContent.ts'
 import { type ChartLayout, nameAreaOf, type PlacedEdge, sourceBoxId } from './chartLayout.ts'
 import { textWidth } from './measureText.ts'
@@ -21,25 +21,26 @@ interface LabelRequest {
 
 /**
  * Returns the edges that leave the `inspected` (hovered, focused or selected) box, followed by the highlighted edges.
- * Edges that already have a label in the layout are skipped.
+ * Edges that already have a label in the layout are skipped, and so are derived ones.
  */
 export function chooseEdgesToLabel(
   layout: ChartLayout,
-  { transitions }: Statechart,
+  chart: Statechart,
   labeller: Labeller,
   highlighted: ReadonlySet<number>,
   inspected: string | null,
 ): LabelRequest[] {
-  const edges = layout.edges.filter(({ label }) => label === null)
-  const createRequest = (edge: PlacedEdge, ids: readonly number[]): LabelRequest => {
-    return { edge, labels: ids.map((id) => labeller.label(transitions[id] as ChartTransition)) }
-  }
-  const firedOf = ({ ids }: PlacedEdge) => ids.filter((id) => highlighted.has(id))
+  const namedOn = ({ ids }: PlacedEdge) => transitionsToName(chart, ids)
+  const firedOf = (edge: PlacedEdge) => namedOn(edge).filter(({ id }) => highlighted.has(id))
+  const edges = layout.edges.filter((edge) => edge.label === null && namedOn(edge).length > 0)
   const outgoing = edges.filter((edge) => sourceBoxId(edge) === inspected)
   const fired = edges.filter((edge) => firedOf(edge).length > 0 && !outgoing.includes(edge))
   return [
-    ...outgoing.map((edge) => createRequest(edge, [...new Set([...firedOf(edge), ...edge.ids])])),
-    ...fired.map((edge) => createRequest(edge, firedOf(edge))),
+    ...outgoing.map((edge) => ({
+      edge,
+      labels: [...new Set([...firedOf(edge), ...namedOn(edge)])].map(labeller.label),
+    })),
+    ...fired.map((edge) => ({ edge, labels: firedOf(edge).map(labeller.label) })),
   ]
 }
 

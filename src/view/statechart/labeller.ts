@@ -29,9 +29,10 @@ export function createLabeller({ stateStyles, messages, actions }: RoleMetadata,
       if (kind === 'history') return deep ? 'H*' : 'H'
       return stateStyles[path]?.title[lang] ?? key
     },
+    fullGuard: (transition) => formatGuard(transition, texts, texts.otherwiseWith),
     label: (transition: ChartTransition): TransitionLabel => {
       const { id, trigger } = transition
-      const guard = formatGuard(transition, texts)
+      const guard = formatGuard(transition, texts, () => texts.otherwise)
       switch (trigger.kind) {
         case 'event': {
           const tone = messages[trigger.name]?.tone ?? null
@@ -57,9 +58,16 @@ export function createLabeller({ stateStyles, messages, actions }: RoleMetadata,
   }
 }
 
-function formatGuard({ guard, otherwise }: ChartTransition, texts: StatechartTexts): string {
+/** Returns the guard in square brackets, or ''. `formatElse` words the branch that follows several guards. */
+function formatGuard(
+  { guard, earlierGuards }: ChartTransition,
+  texts: StatechartTexts,
+  formatElse: (negations: string) => string,
+): string {
   if (guard !== null) return `[${guard}]`
-  return otherwise ? `[${texts.otherwise}]` : ''
+  if (earlierGuards.length === 0) return ''
+  const negations = earlierGuards.map((name) => texts.not(name.includes(' ') ? `(${name})` : name)).join(', ')
+  return `[${earlierGuards.length === 1 ? negations : formatElse(negations)}]`
 }
 
 function formatDelay(delay: string, texts: StatechartTexts): string {

@@ -5,9 +5,11 @@ export interface StatechartTexts {
   readonly after: (delay: string) => string
   readonly ms: (count: string) => string
   readonly always: string
-  /** Labels a transition that `reducerMachine` generated between two of its derived states. */
+  /** In the table, labels a transition that `reducerMachine` generated between two of its derived states. */
   readonly derived: string
   readonly otherwise: string
+  readonly otherwiseWith: (negations: string) => string
+  readonly not: (guard: string) => string
   readonly done: string
   readonly wildcard: string
   readonly history: string
@@ -31,6 +33,8 @@ export const statechartTexts: Readonly<Record<'en' | 'fr', StatechartTexts>> = {
     always: 'immediately',
     derived: 'derived',
     otherwise: 'else',
+    otherwiseWith: (negations) => `else: ${negations}`,
+    not: (guard) => `not ${guard}`,
     done: 'on completion',
     wildcard: 'any other event',
     history: 'history state',
@@ -58,6 +62,8 @@ export const statechartTexts: Readonly<Record<'en' | 'fr', StatechartTexts>> = {
     always: 'immédiatement',
     derived: 'déduite',
     otherwise: 'sinon',
+    otherwiseWith: (negations) => `sinon\u202f: ${negations}`,
+    not: (guard) => `non ${guard}`,
     done: 'à la fin',
     wildcard: 'tout autre événement',
     history: 'état historique',

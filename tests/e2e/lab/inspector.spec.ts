@@ -6,6 +6,8 @@ import { expect, test } from '../support/fixtures.ts'
 import { type Lab, labOf } from '../support/lab.ts'
 
 const RAFT = '#/leader-election?variant=raft&seed=42&until=30s&do=partition+n1,n2+|+n3,n4,n5+at+5s&at=6s'
+/** How many of Raft's transitions need Pre-Vote or CheckQuorum. */
+const RULED_OUT = 17
 const BREAKER = '#/circuit-breaker?variant=rate&seed=1&until=20s&do=fail+60%25+at+service+from+5s+to+9s&at=8s'
 
 const statechartOf = ({ inspector, labels, sentenceName }: Lab, node: string) =>
@@ -63,11 +65,14 @@ test('statechart coverage counts the states and transitions reached so far, exce
   await lab.showStatechart()
   const chart = statechartOf(lab, 'store')
   const unreached = chart.getByRole('button', { name: /, not reached\./ })
+  await expect(chart).toContainText('This chart is derived from the node’s data.')
   await chart.getByText('Coverage').click()
-  await expect(chart).toContainText('2 of 3 states')
-  await expect(unreached).toHaveAccessibleName(/^busy/)
+  await expect(chart).toContainText(/2 of 3 states.*settings rule out is counted, but not drawn/)
+  // The store has one worker, so the third state is not drawn.
+  await expect(unreached).toHaveCount(0)
   await lab.seek(0)
   await expect(chart).toContainText('1 of 3 states, 0 of 4 transitions')
+  await expect(unreached).toHaveAccessibleName(/\[everyWorkerTaken\], not reached/)
   await chart.getByText(detailTexts[lab.labels.language].transitions(10), { exact: true }).click()
   await expect(chart.getByRole('cell', { name: 'Not reached.' })).toHaveCount(4)
   await expect(chart.getByRole('cell', { name: /^derived/ })).toHaveCount(6)
@@ -111,7 +116,7 @@ test('a statechart can be navigated by keyboard and read as a table @exhaustive'
   await expect(candidate).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(candidate).toHaveAttribute('aria-pressed', 'true')
-  await expect(chart.getByRole('rowgroup').nth(1).getByRole('row')).toHaveCount(1 + 6)
+  await expect(chart.getByRole('rowgroup').nth(1).getByRole('row')).toHaveCount(1 + 6 + 2)
   await page.keyboard.press('ArrowDown')
   await expect(leader).toBeFocused()
   await page.keyboard.press('ArrowUp')
@@ -121,7 +126,8 @@ test('a statechart can be navigated by keyboard and read as a table @exhaustive'
 
   await chart.getByText(detailTexts[lab.labels.language].transitions(38)).press('Enter')
   const table = chart.getByRole('table')
-  await expect(table.getByRole('row')).toHaveCount(38 + 5 + 1)
+  await expect(table.getByRole('row')).toHaveCount(38 + 5 + 1 + RULED_OUT)
+  await expect(table.getByRole('cell', { name: 'Ruled out by this run’s settings.' })).toHaveCount(RULED_OUT)
   const last = table.getByRole('row').filter({ hasText: detailTexts[lab.labels.language].lastTaken })
   await expect(last).toContainText('RequestVoteResponse [hasMajority], last transition taken')
   await expect(last.getByRole('cell').last()).toHaveText('leader')
@@ -144,11 +150,16 @@ for (const language of sample(['fr', 'en'] as const)) {
       const drawing = dialog.getByRole('region', {
         name: detailTexts[labels.language].statechart(lab.sentenceName('breaker')),
       })
-      for (const guard of ['thresholdReached', 'closesWithoutProbes', 'probesFailed', 'probesPassed', 'breakerOff'])
+      for (const guard of ['thresholdReached', 'probesFailed', 'probesPassed'])
         await expect(drawing.getByText(`[${guard}]`)).toBeVisible()
+      // The settings decide these two.
+      for (const guard of ['closesWithoutProbes', 'breakerOff']) {
+        await expect(drawing).not.toContainText(guard)
+        await expect(dialog).toContainText(`[${guard}]`)
+      }
       expect(await findOverflowingLabels(page)).toEqual([])
       await dialog.getByRole('button', { name: detailTexts[labels.language].zoomIn }).click()
-      await expect(dialog.getByRole('status')).toHaveText(labels.format.percent(125))
+      await expect(dialog.getByRole('status')).toHaveText(labels.format.percent(200))
       await page.keyboard.press('Escape')
       await expect(dialog).toHaveCount(0)
       await expect(enlarge).toBeFocused()

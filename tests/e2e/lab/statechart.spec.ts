@@ -46,6 +46,7 @@ for (const language of sample(['fr', 'en'] as const))
 
 test('a Raft node steps from follower to leader and back, in the pattern’s words', async ({ page }) => {
   const { dialog, drawing, current, previous, next } = await enlarge(page, ELECTION, 'n4')
+  await expect(drawing.getByRole('button')).toHaveText(['any state', 'follower', 'candidate', 'leader'])
   await expect(current).toHaveAccessibleName(/^follower/)
   await expect(previous).toBeDisabled()
   await next.click()
@@ -65,6 +66,29 @@ test('a Raft node steps from follower to leader and back, in the pattern’s wor
   await expect(current).toHaveAccessibleName(/^candidate/)
   await dialog.getByRole('button', { name: 'Play', exact: true }).click()
   await expect(current).not.toHaveAccessibleName(/^candidate/)
+})
+
+test('Raft’s chart follows the Pre-Vote setting, and steps through its fourth state', async ({ page }) => {
+  const lab = labOf(page)
+  const { dialog, inspector, current, next } = await enlarge(page, `${ELECTION}&do=do+n1+startElection+at+20ms`, 'n1')
+  await page.keyboard.press('Escape')
+  await lab.showParameters()
+  const preVote = lab.panel.getByRole('checkbox', { name: 'Pre-Vote' })
+  const preCandidate = inspector.getByRole('figure').getByRole('button', { name: /^pre-candidate[.,]/ })
+  await expect(preCandidate).toHaveCount(0)
+  await preVote.check()
+  await expect(preCandidate).toBeVisible()
+  await lab.seek(0)
+  await inspector.getByRole('button', { name: detailTexts.en.enlarge }).click()
+  for (const state of [/^pre-candidate/, /^candidate/, /^leader/]) {
+    await next.click()
+    await expect(current).toHaveAccessibleName(state)
+  }
+  await dialog.getByRole('button', { name: /^pre-candidate\./ }).press('Enter')
+  await page.keyboard.press('Escape')
+  await preVote.uncheck()
+  await expect(preCandidate).toHaveCount(0)
+  await expect(inspector.getByRole('figure').getByRole('table')).toHaveCount(0)
 })
 
 test('a candidate’s new attempt has its sentence', async ({ page }) => {

@@ -26,6 +26,7 @@ const queue = defineRole({
   title: { en: 'Queue', fr: 'File' },
   kind: 'broker',
   machine: queueMachine,
+  possible: (_, variant) => ({ awaitsBatch: variant === 'batch' }),
   usesDisk: true,
   clock: 'timeOfDay',
   show: queueFields.show,

@@ -6,6 +6,7 @@ const atm = defineRole({
   title: { en: 'ATM', fr: 'Distributeur' },
   kind: 'atm',
   machine: atmMachine,
+  possible: (_, variant) => ({ somethingOpen: variant !== 'ap' }),
   usesDisk: true,
   client: true,
   syncMs: 0,

@@ -1,6 +1,6 @@
 // The roles (client, breaker and service): how their states, fields and messages are displayed.
 
-import { defineRole, type Role } from '../../../pattern-api/role.ts'
+import { decidedGuard, defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import { breakerFields, breakerMachine } from '../protocol/breaker.ts'
 import { clientMachine, poolFields } from '../protocol/client.ts'
@@ -47,6 +47,12 @@ export const roles: Readonly<Record<string, Role>> = {
     title: { en: 'Circuit breaker', fr: 'Disjoncteur' },
     kind: 'breaker',
     machine: breakerMachine,
+    possible: ({ breaker }, variant) => ({
+      ...decidedGuard('breakerOn', breaker === true),
+      ...decidedGuard('breakerOff', !breaker),
+      ...decidedGuard('closesWithoutProbes', variant === 'timed'),
+      thresholdReached: variant !== 'manual',
+    }),
     actions: {
       forceOpen: { en: 'Force open', fr: 'Forcer l’ouverture' },
       forceClose: { en: 'Force closed', fr: 'Forcer la fermeture' },

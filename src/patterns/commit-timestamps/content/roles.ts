@@ -1,5 +1,5 @@
 // The kinds of node, and how their states, fields and messages are displayed.
-import { defineRole } from '../../../pattern-api/role.ts'
+import { decidedGuard, defineRole } from '../../../pattern-api/role.ts'
 import { readerMachine, writerMachine } from '../protocol/clients.ts'
 import { shardFields, shardMachine } from '../protocol/shard.ts'
 
@@ -46,6 +46,10 @@ export const roles = {
     title: { en: 'Shard', fr: 'Shard' },
     kind: 'database',
     machine: shardMachine,
+    possible: ({ commitWait }, variant) => {
+      const waits = variant === 'trueTime' && commitWait === true
+      return { ...decidedGuard('noCommitWait', !waits), recoveredLock: waits }
+    },
     usesDisk: true,
     // The only delays are then those of the network and of commit wait.
     syncMs: 0,

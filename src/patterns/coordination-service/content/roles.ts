@@ -1,5 +1,5 @@
 // The kinds of node, and how their states, fields and messages are displayed.
-import { defineRole, type MessageStyle, type MessageTone } from '../../../pattern-api/role.ts'
+import { decidedGuard, defineRole, type MessageStyle, type MessageTone } from '../../../pattern-api/role.ts'
 import { clientFields, clientMachine } from '../protocol/client.ts'
 import { serviceFields, serviceMachine } from '../protocol/service.ts'
 
@@ -8,6 +8,10 @@ const style = (tone: MessageTone, en: string, fr: string): MessageStyle => ({ to
 const client = defineRole({
   title: { en: 'Client', fr: 'Client' },
   machine: clientMachine,
+  possible: ({ stopOnDisconnect }, variant) => ({
+    ...decidedGuard('watchesList', variant === 'herd'),
+    ...decidedGuard('carriesOn', !stopOnDisconnect),
+  }),
   client: true,
   actions: { release: { en: 'Release the lock', fr: 'Libérer le verrou' } },
   states: {

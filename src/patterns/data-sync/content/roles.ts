@@ -7,6 +7,10 @@ const device = defineRole({
   title: { en: 'Device', fr: 'Appareil' },
   kind: 'device',
   machine: deviceMachine,
+  possible: ({ versionVectors }) => ({
+    concurrentVersions: versionVectors === true,
+    conflictOnDisk: versionVectors === true,
+  }),
   usesDisk: true,
   clock: 'timeOfDay',
   client: true,
@@ -35,6 +39,7 @@ const device = defineRole({
 const server = defineRole({
   title: { en: 'Server', fr: 'Serveur' },
   machine: serverMachine,
+  possible: ({ versionVectors }) => ({ versionsConflict: versionVectors === true }),
   usesDisk: true,
   clock: 'timeOfDay',
   show: serverFields.show,

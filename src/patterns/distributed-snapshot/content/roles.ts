@@ -7,6 +7,7 @@ const bank = defineRole({
   title: { en: 'Bank', fr: 'Banque' },
   kind: 'bank',
   machine: bankMachine,
+  possible: (_, variant) => ({ markersMissing: variant === 'chandyLamport' }),
   usesDisk: true,
   client: true,
   show: bankFields.show,

@@ -24,6 +24,7 @@ export const roles: Readonly<Record<string, Role>> = {
   raftNode: defineRole({
     title: node,
     machine: raftNode,
+    possible: RAFT_DISPLAY.possible,
     usesDisk: true,
     losesDisk: true,
     actions,

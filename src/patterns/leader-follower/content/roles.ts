@@ -28,6 +28,7 @@ const server = defineRole({
   kind: 'database',
   work: 'light',
   machine: serverMachine,
+  possible: (_, variant) => ({ giveUp: variant === 'semiSync' }),
   usesDisk: true,
   losesDisk: true,
   syncMs: 2,

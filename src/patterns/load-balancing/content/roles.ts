@@ -21,6 +21,13 @@ export const balancer = defineRole({
   title: { en: 'Load balancer', fr: 'Load balancer' },
   kind: 'router',
   machine: balancerMachine,
+  possible: ({ standby, panicThreshold }) => ({
+    'not isPrimary': standby === true,
+    advert: standby === true,
+    belowPanicThreshold: panicThreshold !== 0,
+    // With any other threshold, a load balancer that has no healthy server panics.
+    noHealthyServer: panicThreshold === 0,
+  }),
   show: balancerFields.show,
   states: {
     starting: { title: { en: 'starting', fr: 'démarrage' }, tone: 'neutral' },

@@ -15,6 +15,7 @@ const client = createClientRole<SheddingSettings, SheddingTrace>({
 const server = defineRole({
   title: { en: 'Server', fr: 'Serveur' },
   machine: serverMachine,
+  possible: ({ shedding }, variant) => ({ interval: shedding === true && variant === 'codel' }),
   work: 'heavy',
   show: serverFields.show,
   states: {

@@ -32,6 +32,7 @@ const member = defineRole({
   title: { en: 'Group member', fr: 'Membre du groupe' },
   kind: 'peer',
   machine: memberMachine,
+  possible: ({ holdBack }) => ({ queueHasMessages: holdBack === true }),
   usesDisk: true,
   clock: 'none',
   client: true,

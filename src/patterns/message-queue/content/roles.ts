@@ -28,6 +28,7 @@ const queue = defineRole({
   title: { en: 'Queue', fr: 'File de messages' },
   kind: 'broker',
   machine: queueMachine,
+  possible: ({ acknowledge }) => ({ allInFlight: acknowledge === true }),
   usesDisk: true,
   syncMs: 0,
   show: queueFields.show,

@@ -73,6 +73,7 @@ const consumer = defineRole({
   title: { en: 'Consumer', fr: 'Consommateur' },
   kind: 'worker',
   machine: consumerMachine,
+  possible: ({ checked }) => ({ lastRejected: checked === true }),
   usesDisk: true,
   show: consumerFields.show,
   actions: {

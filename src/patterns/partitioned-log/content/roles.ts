@@ -181,6 +181,7 @@ const consumer = defineRole({
   kind: 'worker',
   work: 'light',
   machine: consumerMachine,
+  possible: ({ commit }) => ({ mustCommitFirst: commit === 'before', canProcess: commit !== 'before' }),
   actions: {
     leave: { en: 'Leave the group', fr: 'Quitter le groupe' },
     join: { en: 'Join the group', fr: 'Rejoindre le groupe' },

@@ -7,6 +7,7 @@ const peer = defineRole({
   title: { en: 'Peer', fr: 'Pair' },
   kind: 'peer',
   machine: peerMachine,
+  possible: ({ keepTelling }, variant) => ({ hasStopped: variant === 'push' && !keepTelling }),
   usesDisk: true,
   actions: { tell: { en: 'Publish an update', fr: 'Publier une mise à jour' } },
   show: peerFields.show,

@@ -1,5 +1,7 @@
 // The roles, with the titles of their states, fields and messages.
-import { defineRole } from '../../../pattern-api/role.ts'
+
+import { decidedGuard, defineRole } from '../../../pattern-api/role.ts'
+import { SYNCHRONIZED } from '../parameters.ts'
 import { clientFields, clientMachine } from '../protocol/client.ts'
 import { serverMachine } from '../protocol/server.ts'
 
@@ -7,6 +9,10 @@ const client = defineRole({
   title: { en: 'Client', fr: 'Client' },
   kind: 'laptop',
   machine: clientMachine,
+  possible: ({ slewing }, variant) => ({
+    ...decidedGuard('slewingIsOn', slewing === true),
+    adjust: SYNCHRONIZED.includes(variant),
+  }),
   clock: 'timeOfDay',
   show: clientFields.show,
   states: {

@@ -1,5 +1,5 @@
 // The two roles, with the titles of their states, fields and messages.
-import { defineRole, type Role } from '../../../pattern-api/role.ts'
+import { decidedGuard, defineRole, type Role } from '../../../pattern-api/role.ts'
 import { KEYS } from '../parameters.ts'
 import { clientFields, clientMachine } from '../protocol/client.ts'
 import { keyField, replicaFields } from '../protocol/fields.ts'
@@ -10,6 +10,10 @@ export const roles: Readonly<Record<string, Role>> = {
     title: { en: 'Replica', fr: 'Réplica' },
     kind: 'database',
     machine: replicaMachine,
+    possible: ({ hintedHandoff, quorum }) => ({
+      ...decidedGuard('hintedHandoffOn', hintedHandoff === true),
+      hasHints: hintedHandoff === true || quorum === 'sloppy',
+    }),
     usesDisk: true,
     losesDisk: true,
     actions: { repair: { en: 'Run anti-entropy now', fr: 'Lancer l’anti-entropie' } },

@@ -17,6 +17,7 @@ const limiter = defineRole({
   title: { en: 'Rate limiter', fr: 'Limiteur de débit' },
   kind: 'guard',
   machine: limiterMachine,
+  possible: ({ limiter }) => ({ lastCallRefused: limiter === true }),
   show: limiterFields.show,
   states: {
     passing: { title: { en: 'admitting', fr: 'admet' }, tone: 'good' },

@@ -37,6 +37,10 @@ const registry = defineRole({
   title: { en: 'Registry', fr: 'Registre' },
   kind: 'database',
   machine: registryMachine,
+  possible: ({ selfPreservation, rules }) => {
+    const preserves = selfPreservation === true && rules !== 'consul'
+    return { tooFewRenewals: preserves, awaitsFirstCount: preserves }
+  },
   usesDisk: true,
   clock: 'timeOfDay',
   show: registryFields.show,

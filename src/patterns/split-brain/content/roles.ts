@@ -1,6 +1,6 @@
 // The roles, with the titles of their states, fields and messages.
 
-import { defineRole } from '../../../pattern-api/role.ts'
+import { decidedGuard, defineRole } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import type { SplitBrainSettings } from '../parameters.ts'
 import { sellerFields } from '../protocol/leadership.ts'
@@ -25,6 +25,10 @@ const client = createClientRole<SplitBrainSettings, SplitBrainTrace>({
 const node = defineRole({
   title: { en: 'Server', fr: 'Serveur' },
   machine: serverMachine,
+  possible: ({ fencing }, variant) => ({
+    ...decidedGuard('needsGrant', variant === 'quorum' || variant === 'lease'),
+    staleToken: fencing === true,
+  }),
   work: 'light',
   usesDisk: true,
   show: sellerFields.show,

@@ -1,6 +1,6 @@
 // The roles, with the titles of their states, fields and messages.
 
-import { defineRole } from '../../../pattern-api/role.ts'
+import { decidedGuard, defineRole } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import type { OutboxSettings } from '../parameters.ts'
 import { brokerFields, brokerMachine } from '../protocol/broker.ts'
@@ -35,6 +35,7 @@ const client = createClientRole<OutboxSettings, OutboxTrace>({
 const service = defineRole({
   title: { en: 'Order service', fr: 'Service de commandes' },
   machine: serviceMachine,
+  possible: ({ awaitAck }, variant) => ({ awaitingAck: variant === 'dualWrite' && awaitAck === true }),
   show: serviceFields.show,
   states: {
     ready: { title: { en: 'ready', fr: 'prêt' }, tone: 'calm' },
@@ -116,6 +117,7 @@ const RELAY_DISPLAY = {
 const pollingRelay = defineRole({
   ...RELAY_DISPLAY,
   machine: pollingMachine,
+  possible: ({ awaitAck }) => decidedGuard('skipsAcks', !awaitAck),
   usesDisk: true,
   states: { polling: { title: { en: 'polling', fr: 'polling' }, tone: 'calm' }, publishing: PUBLISHING },
   messages: {
@@ -136,6 +138,7 @@ const pollingRelay = defineRole({
 const tailingRelay = defineRole({
   ...RELAY_DISPLAY,
   machine: tailingMachine,
+  possible: ({ awaitAck }) => decidedGuard('skipsAcks', !awaitAck),
   usesDisk: true,
   states: {
     tailing: { title: { en: 'reading the log', fr: 'lecture du journal' }, tone: 'calm' },

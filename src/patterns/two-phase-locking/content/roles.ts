@@ -6,6 +6,7 @@ import { siteFields, siteMachine } from '../protocol/site.ts'
 const client = defineRole({
   title: { en: 'Client', fr: 'Client' },
   machine: clientMachine,
+  possible: ({ handleDeadlocks }) => ({ retryPending: handleDeadlocks === true }),
   client: true,
   work: 'heavy',
   usesDisk: true,

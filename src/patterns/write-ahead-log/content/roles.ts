@@ -1,6 +1,6 @@
 // The roles (client and database): how their states, fields and messages are displayed.
 
-import { defineRole, type Role } from '../../../pattern-api/role.ts'
+import { decidedGuard, defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { clientOptions } from '../protocol/client.ts'
 import { storeFields, storeMachine } from '../protocol/store.ts'
@@ -27,6 +27,7 @@ const store = defineRole({
   title: { en: 'Database', fr: 'Base de données' },
   kind: 'database',
   machine: storeMachine,
+  possible: (_, variant) => decidedGuard('groupCommit', variant === 'group'),
   usesDisk: true,
   losesDisk: true,
   // About one rotation of a hard disk, which takes 8 ms.

@@ -67,6 +67,7 @@ export function NodeInspector({ pattern, run, topology, spec, children }: Props)
           {hasStatechart(role.machine) && (
             <StatechartSection
               pattern={pattern}
+              run={run}
               spec={spec}
               role={role}
               node={node}

@@ -12,9 +12,11 @@ import { COVERAGE_SOURCES, type CoverageSource, type CoverageView } from './useC
 interface Props {
   readonly chart: Statechart
   readonly coverage: CoverageView
+  /** True if the drawing leaves out something that the run's settings rule out. */
+  readonly hasRuledOut: boolean
 }
 
-export function CoveragePanel({ chart, coverage: { source, setSource, unreached, unavailable } }: Props) {
+export function CoveragePanel({ chart, hasRuledOut, coverage: { source, setSource, unreached, unavailable } }: Props) {
   const texts = coverageTexts[useMessages().language]
   const choices = COVERAGE_SOURCES.map((value) => ({ value, title: texts.sources[value] }))
   return (
@@ -32,7 +34,7 @@ export function CoveragePanel({ chart, coverage: { source, setSource, unreached,
            * and would drown out everything else.
            */}
           <p aria-live={source === 'run' ? 'off' : 'polite'} aria-atomic>
-            {unreached && <Counts chart={chart} source={source} unreached={unreached} />}
+            {unreached && <Counts chart={chart} hasRuledOut={hasRuledOut} source={source} unreached={unreached} />}
             {unavailable && <span>{texts.unavailable[unavailable]}</span>}
           </p>
         </div>
@@ -41,12 +43,12 @@ export function CoveragePanel({ chart, coverage: { source, setSource, unreached,
   )
 }
 
-interface CountsProps extends Pick<Props, 'chart'> {
+interface CountsProps extends Pick<Props, 'chart' | 'hasRuledOut'> {
   readonly source: CoverageSource
   readonly unreached: Unreached
 }
 
-function Counts({ chart, source, unreached }: CountsProps) {
+function Counts({ chart, hasRuledOut, source, unreached }: CountsProps) {
   const texts = coverageTexts[useMessages().language]
   const toCoverageCount = (total: number, missed: ReadonlySet<unknown>) => ({ reached: total - missed.size, total })
   // The first state of a chart is the machine's root, which does not count.
@@ -62,6 +64,7 @@ function Counts({ chart, source, unreached }: CountsProps) {
     texts.scope[source],
     unreached.transitions.size + unreached.states.size > 0 && texts.legend,
     unreached.transitions.size > 0 && source === 'tests' && texts.seeReasons,
+    hasRuledOut && texts.ruledOutCounted,
     hasDerived && texts.derivedNotCounted,
   ]
   return (

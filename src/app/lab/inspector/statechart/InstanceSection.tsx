@@ -52,6 +52,7 @@ export function InstanceSection({ pattern, spec, role, instances, eventCount }: 
     <StatechartFigure
       heading={name}
       chart={chart}
+      wholeChart={chart}
       labeller={labeller}
       name={name}
       tone={tone}

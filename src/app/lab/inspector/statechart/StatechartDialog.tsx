@@ -7,13 +7,11 @@ import { useTexts } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'
 import { ChartPlayer } from './ChartPlayer.tsx'
 import css from './StatechartDialog.module.css'
-import { TransitionDetails } from './TransitionDetails.tsx'
 import { StandaloneTriggerIcon } from './TransitionTable.tsx'
-import type { CoverageView } from './useCoverage.ts'
 import { ZoomableChart, type ZoomableChartProps } from './ZoomableChart.tsx'
 
 interface Props extends ZoomableChartProps {
-  readonly coverage: CoverageView | undefined
+  readonly transitionDetails: ReactNode
   /** The times (µs) of the transitions to step to, in order. */
   readonly stops: readonly number[]
   /** Tells the last transition. A screen reader announces it after a step, but not during playback. */
@@ -29,7 +27,7 @@ const LEGEND: readonly Pick<TransitionLabel, 'triggerKind' | 'tone'>[] = [
   { triggerKind: 'always', tone: null },
 ]
 
-export function StatechartDialog({ coverage, stops, children, onClose, ...chartProps }: Props) {
+export function StatechartDialog({ transitionDetails, stops, children, onClose, ...chartProps }: Props) {
   const { chart, labeller, name, texts } = chartProps
   const details = useTexts(detailTexts)
   const playing = usePlayback((playback) => playback.playing)
@@ -43,7 +41,7 @@ export function StatechartDialog({ coverage, stops, children, onClose, ...chartP
           <div className={css.lastTransition} aria-live={playing ? 'off' : 'polite'} aria-atomic>
             {children}
           </div>
-          <TransitionDetails {...chartProps} coverage={coverage} />
+          {transitionDetails}
           <ul className={css.legend} aria-label={details.legend}>
             {LEGEND.filter(({ triggerKind }) => usedKinds.has(triggerKind)).map((label) => (
               <li key={label.triggerKind}>

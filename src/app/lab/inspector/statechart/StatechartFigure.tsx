@@ -1,5 +1,6 @@
 // A small statechart with the table of its transitions, and a button that opens a larger version.
 import { type ReactNode, useMemo, useRef, useState } from 'react'
+import { statePathOfBox } from '../../../../view/statechart/chartLayout.ts'
 import { fitSmallChart } from '../../../../view/statechart/fitChart.ts'
 import { Statechart, type StatechartProps } from '../../../../view/statechart/Statechart.tsx'
 import { statechartTexts } from '../../../../view/statechart/texts.ts'
@@ -14,6 +15,8 @@ import type { CoverageView } from './useCoverage.ts'
 
 interface Props extends Pick<StatechartProps, 'chart' | 'labeller' | 'name' | 'tone' | 'active' | 'highlighted'> {
   readonly heading: string
+  /** The machine's own chart, including what the run's settings rule out. */
+  readonly wholeChart: StatechartProps['chart']
   readonly coverage?: CoverageView
   /** The times (µs) of the transitions that the enlarged chart steps to, in order. */
   readonly stops: readonly number[]
@@ -21,16 +24,19 @@ interface Props extends Pick<StatechartProps, 'chart' | 'labeller' | 'name' | 't
   readonly children: ReactNode
 }
 
-export function StatechartFigure({ heading, coverage, stops, children, ...props }: Props) {
+export function StatechartFigure({ heading, wholeChart, coverage, stops, children, ...props }: Props) {
   const { chart, labeller, name } = props
   const details = useTexts(detailTexts)
   const texts = useTexts(statechartTexts)
   const [isEnlarged, setEnlarged] = useState(false)
-  const [selected, onSelect] = useState<string | null>(null)
+  const [chosen, onSelect] = useState<string | null>(null)
+  // A change of setting can remove the chosen state.
+  const selected = chosen !== null && chart.states.some(({ path }) => path === statePathOfBox(chosen)) ? chosen : null
   const drawing = useRef<HTMLDivElement>(null)
   const { width } = useSize(drawing)
   const fitted = useMemo(() => (width > 0 ? fitSmallChart(chart, labeller, width) : null), [chart, labeller, width])
   const chartProps = { ...props, texts, unreached: coverage?.unreached, selected, onSelect }
+  const transitionDetails = <TransitionDetails {...chartProps} wholeChart={wholeChart} coverage={coverage} />
   return (
     <figure className={css.figure} aria-label={name}>
       <div className={css.top}>
@@ -47,9 +53,14 @@ export function StatechartFigure({ heading, coverage, stops, children, ...props 
         {fitted && <Statechart {...chartProps} {...fitted} availableWidth={width} />}
       </div>
       {children}
-      <TransitionDetails {...chartProps} coverage={coverage} />
+      {transitionDetails}
       {isEnlarged && (
-        <StatechartDialog {...chartProps} coverage={coverage} stops={stops} onClose={() => setEnlarged(false)}>
+        <StatechartDialog
+          {...chartProps}
+          transitionDetails={transitionDetails}
+          stops={stops}
+          onClose={() => setEnlarged(false)}
+        >
           {children}
         </StatechartDialog>
       )}

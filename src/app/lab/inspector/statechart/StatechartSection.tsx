@@ -2,6 +2,8 @@
 import { useMemo } from 'react'
 import type { AnyStateMachine } from 'xstate'
 import type { Role } from '../../../../pattern-api/role.ts'
+import { resolveSettings } from '../../../../pattern-api/settings.ts'
+import { applySettings } from '../../../../sim/machine/applySettings.ts'
 import { activeStates } from '../../../../sim/machine/inferTransitions.ts'
 import { statechartOf } from '../../../../sim/machine/statechart.ts'
 import type { NodeSpec } from '../../../../sim/model.ts'
@@ -19,7 +21,7 @@ import { StatechartFigure } from './StatechartFigure.tsx'
 import { useCoverage } from './useCoverage.ts'
 import { useLastTransition } from './useLastTransition.ts'
 
-interface Props extends Pick<InspectorProps, 'pattern'> {
+interface Props extends Pick<InspectorProps, 'pattern' | 'run'> {
   readonly spec: NodeSpec
   readonly role: Role
   readonly machine: AnyStateMachine
@@ -30,12 +32,18 @@ interface Props extends Pick<InspectorProps, 'pattern'> {
   readonly t: number
 }
 
-export function StatechartSection({ pattern, spec, role, machine, node, eventCount, t }: Props) {
+export function StatechartSection({ pattern, run, spec, role, machine, node, eventCount, t }: Props) {
   const m = useMessages()
   const details = useTexts(detailTexts)
   const text = useText()
   const { sentenceNameOf } = useWording()
-  const chart = statechartOf(machine)
+  const { variant, parameters, program } = run
+  const wholeChart = statechartOf(machine)
+  const chart = useMemo(() => {
+    // A learner's program can send what the settings would rule out.
+    if (!role.possible || program !== undefined) return wholeChart
+    return applySettings(wholeChart, role.possible(resolveSettings(pattern, variant, parameters), variant))
+  }, [wholeChart, role, pattern, variant, parameters, program])
   const labeller = useMemo(
     () =>
       createLabeller(
@@ -46,15 +54,16 @@ export function StatechartSection({ pattern, spec, role, machine, node, eventCou
   )
   const active = useMemo(() => activeStates(chart, node.state), [chart, node.state])
   const tone = useMemo(() => (state: string) => role.states[state]?.tone ?? 'neutral', [role])
-  const index = useTraceIndex(useMemo(() => indexStateChanges(spec.id, chart), [spec.id, chart]))
+  const index = useTraceIndex(useMemo(() => indexStateChanges(spec.id, wholeChart), [spec.id, wholeChart]))
   const last = useLastTransition(chart, lastStateChange(index, eventCount))
-  const coverage = useCoverage(pattern.card.id, spec.role, chart, t)
+  const coverage = useCoverage(pattern.card.id, spec.role, wholeChart, t)
   const name = details.statechart(sentenceNameOf(spec.id))
   return (
     <StatechartFigure
       heading={text(role.title)}
       highlighted={last.highlighted}
       chart={chart}
+      wholeChart={wholeChart}
       labeller={labeller}
       name={name}
       tone={tone}

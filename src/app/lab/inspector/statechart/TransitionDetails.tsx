@@ -3,21 +3,27 @@ import type { StatechartProps } from '../../../../view/statechart/Statechart.tsx
 import { useTexts } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'
 import { CoveragePanel } from './CoveragePanel.tsx'
+import { coverageTexts } from './coverageTexts.ts'
 import css from './Statechart.module.css'
 import { TransitionTable } from './TransitionTable.tsx'
 import type { CoverageView } from './useCoverage.ts'
 
 interface Props extends Pick<StatechartProps, 'chart' | 'labeller' | 'highlighted' | 'selected'> {
+  readonly wholeChart: StatechartProps['chart']
   readonly coverage: CoverageView | undefined
 }
 
 /** What a statechart's drawing leaves out: the coverage, the selected state's transitions and all transitions. */
-export function TransitionDetails({ selected, ...tableProps }: Props) {
-  const { chart, coverage } = tableProps
+export function TransitionDetails({ chart, wholeChart, selected, ...props }: Props) {
+  const { coverage } = props
   const details = useTexts(detailTexts)
+  const texts = useTexts(coverageTexts)
+  const ruledOut = new Set(chart.transitions.filter((transition) => transition.ruledOut).map(({ id }) => id))
+  const tableProps = { ...props, chart: wholeChart, ruledOut }
   return (
     <>
-      {coverage && <CoveragePanel chart={chart} coverage={coverage} />}
+      {chart.transitions.some(({ derived }) => derived) && <p className={css.note}>{texts.derivedExplanation}</p>}
+      {coverage && <CoveragePanel chart={wholeChart} coverage={coverage} hasRuledOut={ruledOut.size > 0} />}
       {selected !== null && (
         <div className={css.selectedState}>
           <TransitionTable {...tableProps} from={statePathOfBox(selected)} />

@@ -16,12 +16,14 @@ interface Props {
   readonly labeller: Labeller
   /** The ids of the transitions that the node may have taken last. */
   readonly highlighted: ReadonlySet<number>
+  /** The ids of the transitions that the run's settings rule out. */
+  readonly ruledOut: ReadonlySet<number>
   readonly coverage?: CoverageView | undefined
   /** If set, the table lists only the transitions that apply in the state with this path: its own, then its ancestors'. */
   readonly from?: string
 }
 
-export function TransitionTable({ chart, labeller, highlighted, coverage, from }: Props) {
+export function TransitionTable({ chart, labeller, highlighted, ruledOut, coverage, from }: Props) {
   const m = useMessages()
   const details = useTexts(detailTexts)
   const titleOf = (path: string) => {
@@ -39,9 +41,6 @@ export function TransitionTable({ chart, labeller, highlighted, coverage, from }
       : chart.states.filter(({ path }) => path === from || isAncestor(path, from)).reverse()
   return (
     <table className={css.table}>
-      {chart.transitions.some(({ derived }) => derived) && (
-        <caption>{coverageTexts[m.language].derivedExplanation}</caption>
-      )}
       <thead>
         <tr>
           <th scope="col">{details.triggerColumn}</th>
@@ -63,13 +62,20 @@ export function TransitionTable({ chart, labeller, highlighted, coverage, from }
                 <Fragment key={transition.id}>
                   <tr data-highlighted={highlighted.has(transition.id)}>
                     <td>
-                      <LabelText label={labeller.label(transition)} />
+                      <LabelText label={{ ...labeller.label(transition), guard: labeller.fullGuard(transition) }} />
                       {highlighted.has(transition.id) && (
                         <span className="visually-hidden">{`, ${details.lastTaken}`}</span>
                       )}
                     </td>
                     <td>{renderTargets(transition)}</td>
                   </tr>
+                  {ruledOut.has(transition.id) && (
+                    <tr>
+                      <td colSpan={2} className={css.unreached}>
+                        {coverageTexts[m.language].ruledOut}
+                      </td>
+                    </tr>
+                  )}
                   {coverage?.unreached?.transitions.has(transition.id) && (
                     <UnreachedRow reason={coverage.untestedReason(transition)} />
                   )}

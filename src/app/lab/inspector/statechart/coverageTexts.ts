@@ -17,6 +17,8 @@ interface CoverageTexts {
   readonly legend: string
   readonly derivedExplanation: string
   readonly derivedNotCounted: string
+  readonly ruledOut: string
+  readonly ruledOutCounted: string
   readonly seeReasons: string
   readonly unreached: string
   readonly untested: string
@@ -42,8 +44,10 @@ export const coverageTexts: Readonly<Record<Language, CoverageTexts>> = {
       `${reached} of ${total} ${enFormat.plural(total, 'transition', 'transitions')}`,
     legend: 'The others are drawn with dotted lines.',
     derivedExplanation:
-      'This role computes its state from its data after each event. The resulting transitions are labelled “derived”.',
+      'This chart is derived from the node’s data. After each event, the node is in the state whose condition holds.',
     derivedNotCounted: 'Derived transitions are not counted.',
+    ruledOut: 'Ruled out by this run’s settings.',
+    ruledOutCounted: 'Anything that this run’s settings rule out is counted, but not drawn.',
     seeReasons: 'The transition table gives the reasons.',
     unreached: 'Not reached.',
     untested: 'Not covered by tests.',
@@ -68,8 +72,10 @@ export const coverageTexts: Readonly<Record<Language, CoverageTexts>> = {
       `${reached} ${frFormat.plural(reached, 'transition', 'transitions')} sur ${total}`,
     legend: 'Les éléments non couverts sont en pointillés.',
     derivedExplanation:
-      'Ce rôle déduit son état de ses données après chaque événement. Les transitions qui en résultent portent la mention « déduite ».',
+      'Ce diagramme est déduit des données du nœud. Après chaque événement, le nœud est dans l’état dont la condition est vraie.',
     derivedNotCounted: 'Les transitions déduites ne sont pas comptées.',
+    ruledOut: 'Exclue par les paramètres de cette exécution.',
+    ruledOutCounted: 'Les éléments exclus par les paramètres de cette exécution sont comptés, mais pas dessinés.',
     seeReasons: 'Le tableau des transitions en donne les raisons.',
     unreached: 'Non atteinte.',
     untested: 'Non couverte par les tests.',

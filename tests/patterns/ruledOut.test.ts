@@ -1,0 +1,78 @@
+// No random run takes what its statechart leaves out. situations.ts checks the same of the ready-made runs.
+// @module-tag long
+import { assert, describe, expect, test } from 'vitest'
+import { formatRunCommand } from '../../src/cli/formatRunCommand.ts'
+import type { Pattern } from '../../src/pattern-api/definePattern.ts'
+import { defaultRun } from '../../src/pattern-api/initialRuns.ts'
+import { resolveSettings } from '../../src/pattern-api/settings.ts'
+import { simulateSituation } from '../../src/pattern-parts/testing/simulate.ts'
+import { registry } from '../../src/patterns/registry.ts'
+import { subjectOf } from '../../src/runs/judging/subject.ts'
+import { RANDOM_KINDS, randomInterventions } from '../../src/sim/check/randomInterventions.ts'
+import { hasStatechart, statechartOf } from '../../src/sim/machine/statechart.ts'
+import { randomStream } from '../../src/sim/random.ts'
+import type { Run } from '../../src/sim/run.ts'
+import { createSimulation } from '../../src/sim/simulation.ts'
+import { US_PER_S } from '../../src/sim/time.ts'
+import { sampleSize } from '../tools/level.ts'
+import { choicesFor, findRuledOutTaken } from './ruledOut.ts'
+
+/** The number of runs for each choice of the settings concerned. */
+const RUNS = sampleSize(1, 6)
+const UNTIL_US = 6 * US_PER_S
+const FAULTS = 8
+
+const patterns = await Promise.all(registry.map(async ({ load }) => (await load()).default))
+const declaring = patterns.flatMap((pattern) =>
+  Object.entries(pattern.roles).flatMap(([id, role]) =>
+    role.possible ? { name: `${pattern.card.id}, ${id}`, pattern, role } : [],
+  ),
+)
+
+/** Draws faults of every kind. After the first seed, it also draws the parameters that the choice leaves open. */
+function drawRun(pattern: Pattern, choice: Pick<Run, 'variant' | 'parameters'>, seed: number): Run {
+  const { variant } = choice
+  const random = randomStream(seed, JSON.stringify(choice))
+  const parameters = { ...(seed > 1 && subjectOf(pattern).drawParameters(random, variant)), ...choice.parameters }
+  const topology = pattern.topology(resolveSettings(pattern, variant, parameters), variant, seed)
+  const window = { fromUs: US_PER_S / 2, toUs: UNTIL_US - US_PER_S }
+  const interventions = randomInterventions(random, topology, pattern, RANDOM_KINDS, window, FAULTS)
+  return { ...defaultRun(pattern, variant), parameters, seed, until: UNTIL_US, interventions }
+}
+
+describe.each(declaring)('$name', ({ pattern, role }) => {
+  test('`possible` names only the machine’s events and guards', () => {
+    assert(hasStatechart(role.machine))
+    const { transitions } = statechartOf(role.machine)
+    const names = transitions.flatMap(({ trigger, guard }) => [
+      guard,
+      `not ${guard}`,
+      'name' in trigger && trigger.name,
+    ])
+    const choices = choicesFor(pattern, role).map(
+      ({ variant, parameters }) => [resolveSettings(pattern, variant, parameters), variant] as const,
+    )
+    const declared = choices.flatMap((choice) => Object.keys(role.possible?.(...choice) ?? {}))
+    expect(declared.filter((name) => !names.includes(name))).toEqual([])
+  })
+
+  test('no random run takes a transition that its settings rule out', () => {
+    for (const choice of choicesFor(pattern, role))
+      for (let seed = 1; seed <= RUNS; seed++) {
+        const run = drawRun(pattern, choice, seed)
+        const settings = resolveSettings(pattern, run.variant, run.parameters)
+        const { advance, coverage } = createSimulation(run, pattern, settings)
+        advance(run.until)
+        expect(findRuledOutTaken(pattern, { run, settings, coverage: coverage() }), formatRunCommand(run)).toEqual([])
+      }
+  })
+})
+
+test('a wrong declaration is reported', () => {
+  const pattern = patterns.find(({ card }) => card.id === 'leader-election')
+  assert(pattern?.roles.raftNode)
+  const raftNode = { ...pattern.roles.raftNode, possible: () => ({ 'not preVote': false }) }
+  expect(findRuledOutTaken({ ...pattern, roles: { raftNode } }, simulateSituation(pattern, 'first-election'))).toEqual([
+    'Role “raftNode”, `possible`: the run takes “follower: on electionTimeout -> candidate”.',
+  ])
+})
