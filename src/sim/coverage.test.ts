@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { createMachine } from 'xstate'
 import { countCoverage, mergeCoverage } from './coverage.ts'
 import { startMachine, stepMachine } from './machine/adapter.ts'
-import { statechartOf } from './machine/statechart.ts'
+import { statechartOf, UNNAMED } from './machine/statechart.ts'
 import { createSimulation } from './simulation.ts'
 import { toyRun } from './testing.ts'
 import { toyModel, toySettings } from './toyModel.ts'
@@ -33,7 +33,7 @@ describe('coverage', () => {
     const transitionById = (id: number) => statechartOf(door).transitions[id]
     expect(afterStart.transitions?.map(transitionById)).toMatchObject([{ source: 'new' }])
     expect(afterPush.transitions?.map(transitionById)).toMatchObject([
-      { source: 'shut', otherwise: true },
+      { source: 'shut', guard: null, earlierGuards: [UNNAMED] },
       { source: 'ajar' },
     ])
   })
