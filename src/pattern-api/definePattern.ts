@@ -86,7 +86,7 @@ export interface Situation {
   readonly id: string
   readonly title: LocalizedText
   readonly summary: LocalizedText
-  /** One thing to try next with the lab's tools: "Crash two more servers. Can the cluster still commit?" */
+  /** One thing to try next with the lab's tools. If one click does it, it names its node: "Crash s2. Can the cluster still commit?" */
   readonly tryThis?: LocalizedText
   /** Carries out `tryThis`, and answers its question. */
   readonly showMe?: ShowMe

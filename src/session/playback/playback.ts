@@ -210,7 +210,15 @@ export function createPlayback(deps: PlaybackDeps): Playback {
     ...createActions(session, head, () => usePlayback, onMoved),
   }))
 
-  /** True if this update changes what there is to see, and either the app has paused playback or a safeguard is switched. */
+  /** True if the open run answers its situation's question at an instant that playing on would not reach. */
+  function isPastAnswer({ origin }: SessionState): boolean {
+    return origin?.shown !== undefined && origin.shown.answeredAtMs * US_PER_MS <= head.t
+  }
+
+  /**
+   * True if this update changes what there is to see, and the app has paused playback, a safeguard is switched, or the
+   * answer would be missed.
+   */
   function awaitsConsequences(state: SessionState, before: SessionState): boolean {
     const { playing, concluded, pausedBy } = usePlayback.getState()
     if (concluded && concluded !== 'end') return concluded.conclusion !== captionTracker.presentation()?.conclusion
@@ -218,7 +226,7 @@ export function createPlayback(deps: PlaybackDeps): Playback {
     const isChanged = event && before.run && state.run ? divergenceTime(before.run, state.run) !== NEVER : false
     if (concluded) return isChanged || state.comparison !== before.comparison || state.walkthrough !== null
     const isBreakable = isFreeRun(state) || state.opening.whatIf !== undefined
-    const isAwaited = (!playing && pausedBy === 'app') || switchesSafeguard(before, state)
+    const isAwaited = (!playing && pausedBy === 'app') || switchesSafeguard(before, state) || isPastAnswer(state)
     return event === 'edited' && isChanged && isBreakable && isAwaited
   }
 
@@ -232,7 +240,8 @@ export function createPlayback(deps: PlaybackDeps): Playback {
     } else if (awaitsConsequences(state, before)) {
       usePlayback.setState({ concluded: null })
       const mayMove = usePlayback.getState().playing || !deps.prefersReducedMotion()
-      if (!state.walkthrough && mayMove) showConsequences(before, state, head.t, usePlayback)
+      if (!state.walkthrough && (mayMove || isPastAnswer(state))) rewindToChange(before, state, head.t, usePlayback)
+      if (!state.walkthrough && mayMove && before.run && state.run) usePlayback.getState().play()
     }
     if (state.status === 'unapproved') usePlayback.setState({ playing: false })
     // Clamp the playhead, because the new run may end before it.
@@ -259,17 +268,14 @@ export function createPlayback(deps: PlaybackDeps): Playback {
   }
 }
 
-/**
- * Resumes playback after a change. The user did not ask for the pause, and expects to see what the change does: from here
- * if it only affects what follows time `t` (µs), and otherwise from just before it.
- */
-function showConsequences(
+/** Moves the playhead to just before a change, unless that only affects what follows time `t` (µs). */
+function rewindToChange(
   before: SessionState,
   after: SessionState & SessionActions,
   t: number,
   store: PlaybackStore,
 ): void {
-  const { play, seek } = store.getState()
+  const { seek } = store.getState()
   if (!before.run || !after.run) return
   const hasNewTwin = after.comparison && after.comparison !== before.comparison
   // A fault on a node of the twin swaps the runs of a pair, which changes the past of neither.
@@ -282,7 +288,6 @@ function showConsequences(
     if (runEventIn(after, before) === 'edited' && changedParameters(before.run, after.run).length > 0)
       after.showToast(runRewound)
   }
-  play()
 }
 
 function toSpeedState(speed: number | 'auto'): Partial<PlaybackState> {

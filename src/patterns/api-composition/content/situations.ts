@@ -15,8 +15,8 @@ export const situations: readonly SituationSpec<CompositionSettings>[] = [
       fr: 'Le composeur assemble chaque page à partir de cinq parties, une par service. Ensuite, @delivery plante.',
     },
     tryThis: {
-      en: 'Crash a second service. What does the client get now?',
-      fr: 'Faites planter un deuxième service. Que reçoit alors le client ?',
+      en: 'Crash @reviews too. What does the client get now?',
+      fr: 'Faites aussi planter @reviews. Que reçoit alors le client ?',
     },
     showMe: {
       interventions: ['crash reviews at 2850ms'],

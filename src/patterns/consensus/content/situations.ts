@@ -17,8 +17,8 @@ export const situations: readonly SituationSpec<ConsensusSettings>[] = [
       fr: 'Un follower plante, puis le leader. Les trois serveurs restants forment encore une majorité : ils élisent un nouveau leader et continuent de valider les écritures.',
     },
     tryThis: {
-      en: 'Crash a third server. Can the cluster still commit?',
-      fr: 'Faites planter un troisième serveur. Le cluster peut-il encore valider une écriture ?',
+      en: 'Crash a third server, s2. Can the cluster still commit?',
+      fr: 'Faites planter un troisième serveur, s2. Le cluster peut-il encore valider une écriture ?',
     },
     showMe: {
       interventions: ['crash s2 at 1500ms'],

@@ -21,8 +21,8 @@ export const situations: readonly SituationSpec<DatabaseSettings>[] = [
       fr: 'Trois services se partagent six connexions, ou en ont deux chacun. Une commande n’occupe une connexion qu’un instant, mais un rapport la garde 5 s.',
     },
     tryThis: {
-      en: 'Crash the database that only Reports uses. Do orders and payments still succeed?',
-      fr: 'Faites planter la base propre au service Rapports. Commandes et paiements aboutissent-ils encore ?',
+      en: 'Crash the Reports DB. Do orders and payments still succeed?',
+      fr: 'Faites planter la base Rapports. Commandes et paiements aboutissent-ils encore ?',
     },
     showMe: {
       variant: 'perService',
