@@ -36,6 +36,27 @@ test('“Repair everything” ends every fault in one step of Undo', async ({ pa
   await expect(lab.repairEverything).toBeVisible()
 })
 
+test('a repair that follows a violation is seen to work, in the panel and in the strip', async ({ page }) => {
+  const lab = await visit(page, '#/cap?situation=your-turn&do=crash+a+at+1s&at=4s')
+  const colour = () => lab.card.locator('[data-level]').evaluate((card) => getComputedStyle(card).backgroundColor)
+  const violation = lab.card.getByText(/^1 claim violated at [\d.]+\ss: “Availability”$/)
+  await expect(violation).toBeVisible()
+  const red = await colour()
+  await lab.card.getByRole('button', { name: 'Restart Amiens' }).press('Enter')
+  await lab.seekToEnd()
+  await expect(lab.level).toHaveText('Working again')
+  await expect(page.getByText(/^Status: Working again\./)).toBeAttached()
+  await expect(violation).toBeVisible()
+  await expect.poll(colour).not.toBe(red)
+
+  await page.setViewportSize({ width: 390, height: 844 })
+  await expect(lab.level).toHaveText('Working again')
+  await expect(violation).toBeVisible()
+  await expect(lab.card.locator('[data-unfolded]')).not.toHaveCSS('background-color', red)
+  await lab.seek(3)
+  await expect(lab.card.locator('[data-unfolded]')).toHaveCSS('background-color', red)
+})
+
 test('a single fault keeps its own repair for as long as it lasts', async ({ page }) => {
   const lab = await visit(page, '#/chord?situation=your-turn&do=drift+n8+x1.5+from+1s+to+9s&at=2s')
   const repair = lab.card.getByRole('button', { name: 'End the clock drift of n8' })

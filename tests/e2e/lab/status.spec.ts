@@ -100,7 +100,7 @@ test('turning off the safeguard that saved a run leads to the violation, which t
   await lab.card.getByRole('button', { name: 'Try without this safeguard' }).click()
   await expect(lab.panel.getByRole('checkbox', { name: /acknowledgement/ })).not.toBeChecked()
   await expect(lab.claimsChip).toHaveAccessibleName('1 claim violated')
-  await expect(lab.card).toContainText(/1 claim violated: “.+”/)
+  await expect(lab.card).toContainText(/1 claim violated at [\d.]+\ss: “.+”/)
   await expect(lab.card).not.toContainText('Working')
   await expect(lab.drawing).toHaveAttribute('data-playing', 'false')
 })

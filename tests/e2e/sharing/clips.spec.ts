@@ -111,7 +111,8 @@ test('by default, a clip shows the faults with the lab’s status, and closes on
   const script = faults.map((line) => `&do=${encodeURIComponent(line)}`).join('')
   await lab.open(`#/leader-election?variant=ring&until=8s&at=8s${script}`, 'overview')
   const card = page.getByRole('region', { name: statusTexts.en.title })
-  const violation = await card.getByText(/^\d claims? violated/).innerText()
+  // Only the card says when it happened.
+  const violation = (await card.getByText(/^\d claims? violated/).innerText()).replace(/ at [\d.]+\ss/, '')
   const sentence = await card.getByRole('paragraph').nth(1).innerText()
   await page.getByRole('button', { name: lab.labels.topBar.share, exact: true }).click()
   await lab.dialog.getByRole('button', { name: exports.openClip }).click()

@@ -1,14 +1,13 @@
 // The card of the open run: any violation, then the level and the sentence of its status, then the next step and the repair.
 
 import { type ComponentProps, useId, useLayoutEffect, useRef } from 'react'
-import { LEVEL_NAMES } from '../../../impact/status/levelNames.ts'
 import { isServing, type Level } from '../../../pattern-api/status.ts'
 import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
 import { Icon, type IconName } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import css from './StatusCard.module.css'
-import { shownLevel } from './shownLevel.ts'
+import { cardLevel, type ShownViolation } from './shownLevel.ts'
 import { stepFinder, useCardCount, useIsStatusTold, useShownStatus } from './statusStore.ts'
 import { type CardAction, useCardStep } from './useCardStep.ts'
 import { useRepair } from './useRepair.ts'
@@ -18,8 +17,7 @@ const ICONS: Readonly<Record<Level, IconName>> = { working: 'check', degraded: '
 interface Props {
   /** A `brief` card is one paragraph. */
   readonly layout: 'panel' | 'brief'
-  /** Says which claims are violated at the playhead, if any are. */
-  readonly violation: string | undefined
+  readonly violation: ShownViolation | undefined
   onStep(action: CardAction): void
 }
 
@@ -30,7 +28,7 @@ export function StatusCard({ layout, violation, onStep }: Props) {
   const repair = useRepair()
   const isTold = useIsStatusTold()
   const noteId = useId()
-  const level = status && shownLevel(status, violation !== undefined)
+  const { level, name } = (status && cardLevel(status, violation, language)) ?? {}
   useLayoutEffect(() => {
     useCardCount.setState((count) => count + 1)
     return () => useCardCount.setState((count) => count - 1)
@@ -48,13 +46,13 @@ export function StatusCard({ layout, violation, onStep }: Props) {
         {violation && (
           <p className={css.violation} data-violation>
             <Icon name="cross" size={16} />
-            <span>{violation}</span>
+            <span>{violation.says}</span>
           </p>
         )}
         {level && (
           <h3 className={css.level}>
             <Icon name={ICONS[level]} size={16} />
-            <span>{LEVEL_NAMES[level][language]}</span>
+            <span>{name}</span>
           </h3>
         )}
         {status && !isTold && <p className={css.sentence}>{keepUnitsWithNumbers(status.says[language])}</p>}

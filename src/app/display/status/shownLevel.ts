@@ -1,6 +1,29 @@
+import { LEVEL_NAMES } from '../../../impact/status/levelNames.ts'
 import type { Level, Status } from '../../../pattern-api/status.ts'
+import type { Language } from '../../../text/localizedText.ts'
+import { statusTexts } from './texts.ts'
+
+/** The violations at the playhead. */
+export interface ShownViolation {
+  /** Counts them, and names the first with its time. */
+  readonly says: string
+  /** True once every fault has ended, the last of them after the latest violation. */
+  readonly isRepaired: boolean
+}
 
 /** The level to name. Beside a violation, nothing may suggest that all is well. */
 export function shownLevel({ level }: Status, isViolated: boolean): Level | null {
   return isViolated && level === 'working' ? null : level
+}
+
+/** The card's level and its name. Unlike a clip, the card says that a system works again after its repair. */
+export function cardLevel(
+  status: Status,
+  violation: ShownViolation | undefined,
+  language: Language,
+): { readonly level: Level; readonly name: string } | null {
+  if (violation?.isRepaired && status.level === 'working')
+    return { level: 'working', name: statusTexts[language].workingAgain }
+  const level = shownLevel(status, violation !== undefined)
+  return level && { level, name: LEVEL_NAMES[level][language] }
 }

@@ -10,9 +10,12 @@ const en = {
   events: 'What happened',
   /** Says which of two runs the status is about. */
   about: (run: string) => `Status of “${run}”`,
-  /** `summary` counts the violated claims, and `title` is that of the first. */
-  violation: (summary: string, count: number, title: string) =>
-    `${summary}${count > 1 ? ', starting with' : ':'} “${title}”`,
+  /** `summary` counts the violated claims, and `title` and `time` are those of the first. */
+  violation(summary: string, count: number, title: string, time?: string) {
+    const when = time ? ` at ${time}` : ''
+    return count > 1 ? `${summary}, starting with “${title}”${when}` : `${summary}${when}: “${title}”`
+  },
+  workingAgain: 'Working again',
   announce: (status: string) => `Status: ${status}`,
   unfold: 'Status and next step',
   endings: {
@@ -37,8 +40,12 @@ const fr: typeof en = {
   nextInStory: (lines) => `Suite de l’histoire\u00a0: ${lines}`,
   events: 'Ce qui s’est passé',
   about: (run) => `État de «\u202f${run}\u202f»`,
-  violation: (summary, count, title) =>
-    `${summary}${count > 1 ? ', à commencer par' : '\u202f:'} «\u202f${title}\u202f»`,
+  violation(summary, count, title, time) {
+    const when = time ? ` à ${time}` : ''
+    const claim = `«\u202f${title}\u202f»`
+    return count > 1 ? `${summary}, à commencer par ${claim}${when}` : `${summary}${when}\u202f: ${claim}`
+  },
+  workingAgain: 'De nouveau en service',
   announce: (status) => `État du système\u202f: ${status}`,
   unfold: 'État et étape suivante',
   endings: {

@@ -25,13 +25,13 @@ export function StatusWatch({ pattern }: { readonly pattern: Pattern }) {
   const run = useSession(selectApprovedRun)
   const firstFaultUs = useMemo(() => (run ? firstFaultTime(run, pattern) : Number.POSITIVE_INFINITY), [run, pattern])
   const hasCard = useNeedsCard(run, firstFaultUs < Number.POSITIVE_INFINITY)
-  const isViolated = useViolation(pattern) !== undefined
+  const violation = useViolation(pattern)
   useWhatIfWatch(pattern)
   return (
     <>
-      {run && hasCard && <Watch run={run} firstFaultUs={firstFaultUs} isViolated={isViolated} />}
+      {run && hasCard && <Watch run={run} firstFaultUs={firstFaultUs} isViolated={violation !== undefined} />}
       {/* A live region is only announced if it existed before its content. */}
-      <StatusAnnouncer isViolated={isViolated} />
+      <StatusAnnouncer violation={violation} />
       <RequestAnnouncer />
     </>
   )

@@ -65,7 +65,7 @@ export function ProjectedStatus({ pattern, run, place }: Props) {
           <WhatIfEvents events={events} />
         )}
         <RequestLine layout={place === 'below' ? 'brief' : 'panel'} />
-        {!hasCard && violation && <p>{violation}</p>}
+        {!hasCard && violation && <p>{violation.says}</p>}
         {hasCard && runTitle && <p className={css.runTitle}>{about(runTitle)}</p>}
         <ReturnButton />
       </header>
