@@ -10,7 +10,7 @@ import { createFakeWorkers } from '../../worker/fakeWorkers.ts'
 import { listChanges } from '../changes.ts'
 import { latestSafeguardOf } from '../latestSafeguard.ts'
 import { openLink } from '../navigation/openLink.ts'
-import { suggestionOf } from '../suggestion.ts'
+import { lacksAnswer, suggestionOf } from '../suggestion.ts'
 import { createTestSession } from '../testing/testSession.ts'
 import { runRewound } from '../texts.ts'
 
@@ -201,6 +201,43 @@ test('the suggested edit pauses on its answer, and any other has none', async ()
   session().setSeed(8)
   await play()
   expect(playback().concluded).toBe('end')
+})
+
+test('an edit that is not the suggested one lacks its answer, unless “Show me” would do harm or has none to give', async () => {
+  const { session, pattern } = await start({ ...opening, tryThis: words })
+  function lacksAnswerAfter(edit: () => unknown): boolean {
+    edit()
+    const lacks = lacksAnswer(session())
+    session().undo()
+    return lacks
+  }
+  const task = (run: Run) => ({ ...run, seed: 8, notes: [{ text: 'Stop the cluster' }] })
+  expect(lacksAnswer(session())).toBe(false)
+  expect(lacksAnswerAfter(() => session().addInterventions(crashAt(2_800_000)))).toBe(true)
+  expect(lacksAnswerAfter(() => session().applyEdit(() => showMeRun(pattern, opening, showMe), 0))).toBe(false)
+  expect(
+    lacksAnswerAfter(() => session().addInterventions(crashAt(500_000))),
+    'withdrawn',
+  ).toBe(false)
+  expect(
+    lacksAnswerAfter(() => session().applyEdit(task)),
+    'task',
+  ).toBe(false)
+  session().compare({ parameters: { greetingsMax: 7 } })
+  expect(
+    lacksAnswerAfter(() => session().setSeed(8)),
+    'comparison',
+  ).toBe(false)
+})
+
+test('the suggested setting goes back to its answer, even if the user has paused beyond it', async () => {
+  const setting = { parameters: { requestRate: 7 }, answeredAtMs: 1000, answer: words }
+  const { session, playback, play } = await start({ ...opening, showMe: setting })
+  playback().pause()
+  playback().seek(2_000_000)
+  session().setParameter('requestRate', 7)
+  await play()
+  expect(playback().concluded).toMatchObject({ conclusion: words })
 })
 
 describe('“Your turn”', () => {

@@ -50,15 +50,18 @@ export function openPresentation(state: SessionState): Presentation | undefined 
 }
 
 /**
- * An edited run has none, because its conclusion may be false, unless the edit is
- * the one that its situation answers. Nor does a story or a comparison, which makes a point of its own. The conclusion of
- * a pair is about both runs, so it needs both.
+ * True if the open run's situation may draw its conclusions. A story or a comparison makes a point of its own. The
+ * conclusion of a pair is about both runs, so it needs both.
  */
-export function situationPresentation({ origin, walkthrough, comparison }: SessionState): Presentation | undefined {
-  if (!origin || walkthrough) return undefined
-  const { situation, isEdited, shown } = origin
-  const isAsWritten = situation.twin ? comparison?.pair?.id === situation.id : !comparison
-  if (!isAsWritten) return undefined
+export function presentsSituation({ origin, walkthrough, comparison }: SessionState): boolean {
+  if (!origin || walkthrough) return false
+  return origin.situation.twin ? comparison?.pair?.id === origin.situation.id : !comparison
+}
+
+/** Returns the presentation of the open situation, or of its answer. After any other edit, its conclusion may be false. */
+export function situationPresentation(state: SessionState): Presentation | undefined {
+  if (!state.origin || !presentsSituation(state)) return undefined
+  const { situation, isEdited, shown } = state.origin
   if (shown) return presentationOfAnswer(situation, shown)
   return isEdited ? undefined : presentationOf(situation)
 }

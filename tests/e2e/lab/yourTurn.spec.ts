@@ -73,6 +73,30 @@ test('an unedited situation that ends broken offers its repair', async ({ page }
   await expect(lab.panel.getByRole('heading', { name: 'Working' })).toBeVisible()
 })
 
+test('a question that was followed with one’s own timing is answered from the ending', async ({ page }) => {
+  const lab = labOf(page)
+  const conclusion = page.getByRole('main').locator('[data-conclusion]')
+  const stock = lab.pictureParts.getByRole('button', { name: /^Stock/ })
+  await page.goto('./#/saga')
+  await lab.playhead.fill('679000')
+  await expect(conclusion).toContainText('Try this: Crash the Stock service')
+  await stock.press('c')
+  await lab.seek(1.5)
+  await stock.press('r')
+  await lab.playback.getByRole('button', { name: lab.labels.playback.play }).press('End')
+  await expect(conclusion).toContainText(/^The run ends with the system working\..*Try this: Crash the Stock service/)
+  await expect(conclusion.getByRole('button')).toHaveText(['Your turn', 'Show me', 'Continue'])
+
+  await conclusion.getByRole('button', { name: 'Show me' }).press('Enter')
+  await lab.playhead.fill('1799000')
+  await expect(conclusion).toContainText(/Does the second order still finish\?Yes\./)
+  await lab.playback.getByRole('button', { name: lab.labels.playback.play }).press('End')
+  await expect(conclusion.getByRole('button')).toHaveText(['Your turn', 'Continue', 'Replay'])
+  // The user's own attempt is one step of Undo away.
+  await page.keyboard.press('z')
+  await expect(page).toHaveURL(/restart\+stock\+at\+1\.5s/)
+})
+
 test('a question that overflows the band stays in the side panel, with its button', async ({ page }) => {
   const lab = labOf(page)
   const question = /Crash the Stock service/

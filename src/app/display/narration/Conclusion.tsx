@@ -1,4 +1,4 @@
-// Says what a run has shown, with the question that its situation asks next, or has just answered.
+// Says what a run has shown, with the question that its situation asks, or has just answered.
 
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
 import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
@@ -23,7 +23,7 @@ import css from './Conclusion.module.css'
 import { ConclusionButtons } from './ConclusionButtons.tsx'
 import { useIsQuestionInBand } from './conclusionPlaces.ts'
 import { formatCaption } from './formatCaption.ts'
-import { useIsAsking } from './handOver.ts'
+import { useIsAsking, useIsAskingAgain } from './handOver.ts'
 import { narrationTexts } from './texts.ts'
 
 interface Props {
@@ -41,7 +41,7 @@ export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
   const box = useRef<HTMLDivElement>(null)
   const conclusion = concluded === 'end' ? null : concluded.conclusion
   const isAnswer = useSession(({ origin }) => origin?.shown?.answer === conclusion)
-  const question = useQuestion(box, isAnswer)
+  const { question, standsAlone } = useQuestion(box, isAnswer)
   const outcome = conclusion ? null : whatIf
   useFlag(useIsQuestionInBand, question !== undefined)
   useFlag(useIsStatusTold, outcome?.tellsStatus === true)
@@ -53,8 +53,12 @@ export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
   return (
     <div ref={box} className={css.conclusion} data-conclusion>
       {question && isAnswer && <p className={css.answered}>{question}</p>}
-      <p className={css.says}>{conclusion ? text(conclusion) : ending}</p>
-      {question && !isAnswer && <p className={css.tryThis}>{question}</p>}
+      <p className={standsAlone ? 'visually-hidden' : css.says}>{conclusion ? text(conclusion) : ending}</p>
+      {question && !isAnswer && (
+        <p className={css.tryThis} data-try-this>
+          {question}
+        </p>
+      )}
       <ConclusionButtons isEnd={concluded === 'end'} hasQuestion={question !== undefined} onLeave={onLeave}>
         {claim && <WhyButton claim={claim} isNamed={!tellsViolation} />}
       </ConclusionButtons>
@@ -79,24 +83,29 @@ function Ending({ violation }: { readonly violation: Headline | undefined }) {
 }
 
 /**
- * Returns the situation's question if the conclusion in `box` is to show it. A phone and an embed ask it in their strip,
- * and the lab leaves it in the side panel if it overflows the caption's band.
+ * Returns the situation's question if the conclusion in `box` is to show it. At the pause, a phone and an embed ask it in
+ * their strip, which later has the status. The lab leaves it in the side panel if it overflows the caption's band.
+ * Without that panel, it `standsAlone` at an ending, whose sentence adds little to the card.
  */
-function useQuestion(box: RefObject<HTMLElement | null>, isAnswer: boolean): string | undefined {
+function useQuestion(box: RefObject<HTMLElement | null>, isAnswer: boolean) {
   const text = useText()
   const texts = useTexts(narrationTexts)
   const tryThis = useSession(({ origin }) => origin?.situation.tryThis)
   const isSlide = useScreenHas('slides')
   const compact = useCompact()
   const hasPanel = useScreenHas('panels') && !compact
-  const isWanted = (useIsAsking() && (isSlide || hasPanel)) || isAnswer
+  const isAsking = useIsAsking()
+  const isAskingAgain = useIsAskingAgain()
+  const isWanted = isAnswer || isAskingAgain || (isAsking && (isSlide || hasPanel))
   const question = tryThis && isWanted ? `${isAnswer ? '' : `${texts.tryThis} `}${text(tryThis)}` : undefined
-  const hasOtherPlace = useUiStore(({ leftOpen, leftTab }) => hasPanel && (leftOpen ? leftTab === 'lab' : !isAnswer))
+  const hasOtherPlace = useUiStore(({ leftOpen, leftTab }) => hasPanel && (leftOpen ? leftTab === 'lab' : isAsking))
   const layout = `${useSize(box).width} ${question}`
   const [overflowing, setOverflowing] = useState<string>()
   useLayoutEffect(() => {
     const band = box.current?.closest('[data-caption-band]')
     if (band && band.scrollHeight > band.clientHeight) setOverflowing(layout)
   }, [box, layout])
-  return hasOtherPlace && overflowing === layout ? undefined : question && keepUnitsWithNumbers(question)
+  const overflows = overflowing === layout
+  if (!question || (overflows && hasOtherPlace)) return {}
+  return { question: keepUnitsWithNumbers(question), standsAlone: overflows && isAskingAgain }
 }

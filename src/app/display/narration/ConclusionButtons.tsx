@@ -9,7 +9,7 @@ import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useFlag } from '../../ui/state/useFlag.ts'
 import css from './Conclusion.module.css'
 import { useButtonSlot, useIsTurnOffered } from './conclusionPlaces.ts'
-import { offersYourTurn, showMe, startYourTurn, useIsAsking } from './handOver.ts'
+import { offersYourTurn, showMe, startYourTurn, useIsAsking, useIsAskingAgain } from './handOver.ts'
 import { narrationTexts } from './texts.ts'
 
 interface Props {
@@ -29,6 +29,7 @@ export function ConclusionButtons({ isEnd, hasQuestion, children, onLeave }: Pro
   const { replay, playOn } = usePlayback.getState()
   const situation = useSession(({ origin }) => origin?.situation)
   const awaitsAnswer = useIsAsking() && situation?.showMe !== undefined
+  const offersAnswer = useIsAskingAgain() && hasQuestion
   const allowsTurn = useScreenHas('yourTurn')
   const hasTurn = useSession(offersYourTurn) && allowsTurn
   const handsOver = hasTurn && (isEnd ? situation !== undefined && !situation.yourTurn : !awaitsAnswer)
@@ -51,8 +52,9 @@ export function ConclusionButtons({ isEnd, hasQuestion, children, onLeave }: Pro
       {children}
       {awaitsAnswer && hasQuestion && button(texts.showMe, controls.primary, showMe)}
       {handsOver && button(texts.yourTurn, controls.primary, startYourTurn)}
+      {offersAnswer && button(texts.showMe, controls.button, showMe)}
       {canPlayOn && button(texts.playOn, controls.button, playOn)}
-      {button(texts.replay, controls.quiet, replay)}
+      {!offersAnswer && button(texts.replay, controls.quiet, replay)}
     </div>
   )
   return slot ? createPortal(buttons, slot) : buttons

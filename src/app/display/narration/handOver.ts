@@ -9,6 +9,7 @@ import { usePlayback } from '../../../session/playback/playback.ts'
 import { presentationOfAnswer } from '../../../session/playback/presentation.ts'
 import type { SessionState } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
+import { lacksAnswer } from '../../../session/suggestion.ts'
 import type { Run } from '../../../sim/run.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
 import { revealStage } from '../../ui/state/panels.ts'
@@ -25,6 +26,12 @@ export const isYourTurn = ({ origin }: SessionState): boolean =>
 export function useIsAsking(): boolean {
   const isPaused = usePlayback(({ concluded }) => concluded !== null && concluded !== 'end')
   return useSession(({ origin }) => origin?.isEdited === false) && isPaused
+}
+
+/** True while an edited situation has ended without its answer, and so asks its question again. */
+export function useIsAskingAgain(): boolean {
+  const hasEnded = usePlayback(({ concluded }) => concluded === 'end')
+  return useSession((session) => hasEnded && lacksAnswer(session))
 }
 
 export function startYourTurn(): void {

@@ -8,7 +8,7 @@ import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
 import { useIsQuestionInBand } from '../../display/narration/conclusionPlaces.ts'
-import { showMe, useIsAsking } from '../../display/narration/handOver.ts'
+import { showMe, useIsAsking, useIsAskingAgain } from '../../display/narration/handOver.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
 import { useHasCard } from '../../display/status/statusStore.ts'
 import controls from '../../ui/components/controls.module.css'
@@ -25,6 +25,7 @@ export function OpenSituation({ pattern }: { readonly pattern: Pattern }) {
   const suggestion = useSession(suggestionOf)
   const isInBand = useIsQuestionInBand()
   const isAsking = useIsAsking()
+  const isAskingAgain = useIsAskingAgain()
   const isChanged = useSession(hasChanges)
   const isDescribed = !useHasCard() && !isChanged
   const { situation, isEdited = false, shown } = origin ?? {}
@@ -35,10 +36,10 @@ export function OpenSituation({ pattern }: { readonly pattern: Pattern }) {
       {suggestion && !isInBand && (
         <>
           <h2>{texts.tryThis}</h2>
-          <Paragraph says={suggestion} isEmphasised={isAsking} />
+          <Paragraph says={suggestion} isEmphasised={isAsking || isAskingAgain} />
         </>
       )}
-      {!isChanged && !isInBand && situation?.showMe && (
+      {(!isChanged || isAskingAgain) && !isInBand && situation?.showMe && (
         <button type="button" className={isAsking ? controls.primary : controls.button} onClick={showMe}>
           {narration.showMe}
         </button>
