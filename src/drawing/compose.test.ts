@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { drawerOf } from '../../gallery/drawSpecimen.ts'
+import { simulateSpecimen } from '../../gallery/simulateSpecimen.ts'
 import type { Specimen } from '../../gallery/specimen.ts'
 import { peers } from '../../gallery/specimens/common.ts'
-import type { Drawing } from './compose.ts'
+import { createComposer, type Drawing } from './compose.ts'
 import { column, fan, flow } from './layout/lines.ts'
 import { named, readoutOf } from './layout/wrappers.ts'
 import { node } from './parts/node.ts'
@@ -29,6 +30,19 @@ test('the readouts of a crashed node turn grey, inside it and outside, except fo
   expect(coloursOf('inside')).toEqual(['var(--tone-good-ink)', 'var(--ink-soft)'])
   expect(coloursOf('outside')).toEqual(coloursOf('inside'))
   expect(coloursOf('lost')).toEqual(['var(--tone-bad-ink)', 'var(--tone-bad-ink)'])
+})
+
+test('on a phone, a fault of the whole network is written below the caption’s reach, if the picture leaves room', () => {
+  const scene = () => ({ content: node('n1') })
+  const { frameAt, momentOf } = simulateSpecimen({ title: '', nodes: peers(1), faults: ['traffic x7 from 0s'], scene })
+  const moment = momentOf(frameAt(1000, false), { lang: 'en', reducesMotion: true })
+  function heightOfLabel(width: number, height: number): number | undefined {
+    const { shapes } = createComposer({ scene, describe: () => '' })(moment, { width, height, maxScale: 1 })
+    return shapes.find(({ text }) => text?.content === 'traffic ×7')?.y
+  }
+  expect(heightOfLabel(390, 480)).toBeGreaterThan(45)
+  expect(heightOfLabel(390, 80)).toBeLessThan(15)
+  expect(heightOfLabel(900, 480)).toBeLessThan(15)
 })
 
 describe('a highlight', () => {

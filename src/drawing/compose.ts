@@ -5,7 +5,7 @@ import { looksTheSame } from './canvas/looksTheSame.ts'
 import { drawText } from './canvas/primitives.ts'
 import { TEXT_STYLES } from './canvas/style.ts'
 import { emphasize } from './emphasis.ts'
-import { type Area, chooseFit, MARGIN, type ScaledFit } from './layout/fit.ts'
+import { type Area, chooseFit, MARGIN, PHONE_WIDTH, type ScaledFit } from './layout/fit.ts'
 import type { Context, Fit } from './layout/part.ts'
 import { type DrawnLinks, drawLinks } from './links/drawLinks.ts'
 import { createRouter } from './links/router.ts'
@@ -34,10 +34,15 @@ interface DrawnParts {
   readonly places: ReadonlyMap<string, Place>
   readonly ways: readonly Way[]
   readonly areStill: boolean
+  /** The free height above the picture's top margin. */
+  readonly headroom: number
 }
 
 /** With `keepsParts`, only the links and messages are drawn again, and the parts stay as the previous call drew them. */
 export type Composer<State> = (moment: Moment<State>, area: Area, options?: { keepsParts: boolean }) => Drawing
+
+/** How far a phone's caption may reach into the drawing, in px. */
+const CAPTION_REACH = 40
 
 const WIDE: Fit = { isTall: false, isCompact: false, spread: { x: 0, y: 0 } }
 
@@ -77,7 +82,8 @@ export function createComposer<State>(picture: Picture<State>): Composer<State> 
     const before = latestParts?.shapes
     const areStill =
       before?.length === inside.length && inside.every((shape, index) => looksTheSame(shape, before[index] as Shape))
-    return { parts: { fit, shapes: inside, places, ways, areStill }, scene, context }
+    const headroom = Math.max(0, middle.y - sizeOf(content.extent).height / 2 - MARGIN.top)
+    return { parts: { fit, shapes: inside, places, ways, areStill, headroom }, scene, context }
   }
 
   return (moment, area, options) => {
@@ -96,8 +102,9 @@ export function createComposer<State>(picture: Picture<State>): Composer<State> 
     const places = hasHidden ? new Map([...parts.places].filter(([, place]) => isShown(place))) : parts.places
     drawRegions(canvas, context, scene.regions ?? [], places)
     const globalFaults = moment.faultTags.global.map(({ text }) => text).join(' · ')
+    const drop = area.width <= PHONE_WIDTH ? Math.floor(Math.min(parts.headroom, CAPTION_REACH / fit.scale)) : 0
     // In the middle, they would read as the title of whatever is under them.
-    const corner = { x: MARGIN.side, y: TEXT_STYLES.note.height / 2 + 1 }
+    const corner = { x: MARGIN.side, y: drop + TEXT_STYLES.note.height / 2 + 1 }
     if (globalFaults !== '')
       drawText(canvas, 'faults', corner, globalFaults, { style: 'note', hue: 'bad', anchor: 'start' })
     const sheet = { canvas, shapes, places, ways: parts.ways }

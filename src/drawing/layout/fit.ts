@@ -30,7 +30,7 @@ const COMFORTABLE_SHARE = 0.97
 /** A picture that prefers a direction shrinks this far before it turns. */
 const SMALLEST_PREFERRED_SCALE = 0.72
 /** In px. */
-const PHONE_WIDTH = 480
+export const PHONE_WIDTH = 480
 const BISECTIONS = 6
 
 /** Beyond this, the names on a screen would be larger than its headline. A projector has no limit. */

@@ -1,15 +1,17 @@
-// At a lab's pause, at its answer, after a fault and at the end, no control covers another and no question is clipped.
-// French has the longer texts.
+// At a lab's pause, at its answer, after a fault, with each tool's options and at the end, no control covers another,
+// no question or option is clipped, and no conclusion covers a label. French has the longer texts.
 import type { Locator, Page } from '@playwright/test'
 import { narrationTexts } from '../../../src/app/display/narration/texts.ts'
 import { registry } from '../../../src/patterns/registry.ts'
 import { US_PER_MS } from '../../../src/sim/time.ts'
+import { TOOL_CHOICES, type ToolKind } from '../../../src/view/input/tools/toolset.ts'
 import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
-import { labOf } from '../support/lab.ts'
+import { type Lab, labOf } from '../support/lab.ts'
 import { patterns } from '../support/names.ts'
 
 const TOUCH_PX = 44
+const QUESTION_MIN_PX = 13
 const texts = narrationTexts.fr
 
 /** The first have the longest question, the most buttons and the fullest stage. */
@@ -49,11 +51,45 @@ function findCoveredControls(page: Page): Promise<string[]> {
   })
 }
 
-/** Fails unless the text is on screen exactly once, and whole. */
+/** Names the labels of the drawing that lie under the caption. */
+function findCoveredLabels(page: Page): Promise<string[]> {
+  return page.evaluate(() => {
+    const bottom = document.querySelector('[data-caption-band]')?.getBoundingClientRect().bottom ?? 0
+    return [...document.querySelectorAll('[data-stage] :is(text, h2, h3)')]
+      .filter((label) => label.checkVisibility({ opacityProperty: true }) && label.getBoundingClientRect().width > 1)
+      .filter((label) => label.getBoundingClientRect().top < bottom - 2)
+      .map((label) => `${label.textContent} is under the caption`)
+  })
+}
+
+/** Fails unless the text is on screen exactly once, whole, and clear of the toolbar. */
 async function expectWhole(text: Locator): Promise<void> {
   const shown = text.filter({ visible: true })
   await expect(shown).toBeInViewport({ ratio: 0.99 })
-  expect(await shown.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThanOrEqual(2)
+  const words = `${await shown.textContent()}`
+  expect(await shown.evaluate((box) => box.scrollHeight - box.clientHeight), words).toBeLessThanOrEqual(2)
+  const [box, tools] = [await shown.boundingBox(), await text.page().getByRole('toolbar').boundingBox()]
+  if (box && tools && box.y < tools.y && box.x + box.width > tools.x)
+    expect(box.y + box.height, words).toBeLessThanOrEqual(tools.y + 0.5)
+}
+
+/** Chooses each tool that has options, and fails unless they and its hint are whole, with at most one of them chosen. */
+async function expectWholeOptions(lab: Lab): Promise<void> {
+  const more = lab.page.getByRole('toolbar').getByRole('button', { expanded: false })
+  for (const kind of Object.keys(TOOL_CHOICES) as ToolKind[]) {
+    if (!(await lab.tool(kind).isVisible())) await more.click()
+    if (!(await lab.tool(kind).isVisible())) {
+      await lab.page.keyboard.press('Escape')
+      continue
+    }
+    await lab.tool(kind).press('Enter')
+    const options = lab.page.getByRole('group', { name: lab.stageLabels.choices(lab.stageLabels.tool[kind].name) })
+    await expect(options).toBeVisible()
+    const hint = lab.page.locator('[data-hint] > p').filter({ visible: true })
+    for (const part of await options.getByRole('button').or(hint).all()) await expectWhole(part)
+    expect.soft(await options.getByRole('button', { pressed: true }).count(), kind).toBeLessThanOrEqual(1)
+    expect.soft(await findCoveredControls(lab.page), kind).toEqual([])
+  }
 }
 
 for (const viewport of [
@@ -82,6 +118,7 @@ for (const viewport of [
         const stage = await lab.drawing.boundingBox()
         async function expectTidy(moment: string): Promise<void> {
           expect.soft(await findCoveredControls(page), moment).toEqual([])
+          expect.soft(await findCoveredLabels(page), moment).toEqual([])
           expect(await lab.drawing.boundingBox(), moment).toEqual(stage)
           await expect(yourTurn).toBeVisible()
         }
@@ -100,7 +137,8 @@ for (const viewport of [
         await expectTidy('at the answer')
 
         await page.keyboard.press('ControlOrMeta+z')
-        await lab.playhead.fill(String(point.madeAtMs * US_PER_MS))
+        // At the pause itself, this crash could be the suggested one.
+        await lab.playhead.fill(String((point.madeAtMs + 1) * US_PER_MS))
         await lab.selectTool('crash')
         await lab.drawing
           .getByRole('button', { name: /^(?!.*(en panne|absent))/ })
@@ -110,11 +148,19 @@ for (const viewport of [
         const repair = page.locator('[data-repair]')
         await expect(repair).toBeVisible()
         if (isPhone) expect((await repair.boundingBox())?.height).toBeGreaterThanOrEqual(TOUCH_PX)
+        await expectWhole(question)
+        const size = await question.filter({ visible: true }).evaluate((text) => getComputedStyle(text).fontSize)
+        expect(Number.parseFloat(size)).toBeGreaterThanOrEqual(QUESTION_MIN_PX)
         await expectTidy('after a fault')
+        if (isPhone) await expectWholeOptions(lab)
 
         await lab.playback.getByRole('button', { name: lab.labels.playback.play }).click()
         await playTo(Number(await lab.playhead.getAttribute('max')))
-        await expect(main.getByRole('button', { name: texts.playOn })).toBeVisible()
+        await expectWhole(question)
+        await expect(page.getByRole('button', { name: texts.showMe })).toBeVisible()
+        // A phone's row has room for three buttons.
+        const why = main.getByRole('button', { name: /Pourquoi/ })
+        await expect(main.getByRole('button', { name: texts.playOn }).or(why).first()).toBeVisible()
         await expectTidy('at the end')
       })
   })

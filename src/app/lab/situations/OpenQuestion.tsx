@@ -9,6 +9,9 @@ import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import css from './Situation.module.css'
 
+/** In characters. On a phone, a longer question needs the room of the request button's title. */
+const LONG_QUESTION = 80
+
 /** With `replacesHint`, it gives way to the hint of a tool that has not been used yet. */
 export function OpenQuestion({ replacesHint = false }: { readonly replacesHint?: boolean }) {
   const text = useText()
@@ -23,7 +26,7 @@ export function OpenQuestion({ replacesHint = false }: { readonly replacesHint?:
   const needsHint = useUiStore(({ tool }) => replacesHint && tool.kind !== 'select' && tool.kind !== usedTool)
   if (!question || !isStarted || isInPanel || isInBand || needsHint) return null
   return (
-    <p className={css.question} data-question>
+    <p className={css.question} data-question={text(question).length > LONG_QUESTION ? 'long' : 'short'}>
       {text(question)}
     </p>
   )

@@ -1,16 +1,16 @@
 // The band below the drawing: the active tool's hint and the latest edit on one row, and the toolbar and the view
 // switch on another. The request button goes where there is room, and a design also has a traffic slider. The band's
 // height never changes, so the drawing does not move.
-import { useRef, useState } from 'react'
+import { useMemo, useRef, useState } from 'react'
 import { useSession } from '../../../session/store.ts'
 import { ToolBar } from '../../../view/input/tools/ToolBar.tsx'
 import { ToolHint } from '../../../view/input/tools/ToolHint.tsx'
 import type { ToolKind } from '../../../view/input/tools/toolset.ts'
 import { useSize } from '../../../view/useSize.ts'
-import { offerButtonSlot } from '../../display/narration/conclusionPlaces.ts'
+import { offerButtonSlot, useIsTurnOffered } from '../../display/narration/conclusionPlaces.ts'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
-import type { StageView } from '../../ui/state/uiStore.ts'
+import { type StageView, useUiStore } from '../../ui/state/uiStore.ts'
 import { RequestButton } from '../requests/RequestButton.tsx'
 import { OpenQuestion } from '../situations/OpenQuestion.tsx'
 import { LastEditToast } from './lastEdit/LastEditToast.tsx'
@@ -52,6 +52,8 @@ export function ToolBand({ view, views }: Props) {
   // The space-time diagram has no nodes or links to use a tool on.
   const tools = view !== 'spaceTime' && controls
   const isRequestBesideTools = !designRun && width - viewAreaWidth >= TOOLS_AND_REQUEST_PX
+  const hasSlot = isLab && width <= NARROW_PX
+  const yieldsToButtons = useIsToolOutlasted() && hasSlot
   return (
     <div ref={band} className={css.band} data-controls="true" data-traffic={designRun !== null}>
       <div className={css.toolRow}>
@@ -62,10 +64,10 @@ export function ToolBand({ view, views }: Props) {
       </div>
       <div className={css.hintRow}>
         <div className={css.hint}>
-          {tools && <ToolOptions hoveredTool={hoveredTool} />}
+          {tools && !yieldsToButtons && <ToolOptions hoveredTool={hoveredTool} />}
           {isLab && <OpenQuestion replacesHint />}
           <LastEditToast />
-          {isLab && width <= NARROW_PX && <div ref={offerButtonSlot} className={css.slot} data-button-slot />}
+          {hasSlot && <div ref={offerButtonSlot} className={css.slot} data-button-slot />}
         </div>
         {!isRequestBesideTools && <RequestButton />}
       </div>
@@ -77,6 +79,13 @@ export function ToolBand({ view, views }: Props) {
       )}
     </div>
   )
+}
+
+/** True while a conclusion offers “Your turn”, until the user chooses another tool or marks a node. */
+function useIsToolOutlasted(): boolean {
+  const isTurnOffered = useIsTurnOffered()
+  const formerTool = useMemo(() => isTurnOffered && useUiStore.getState().tool, [isTurnOffered])
+  return useUiStore(({ tool, markedNodes }) => tool === formerTool && markedNodes.length === 0)
 }
 
 /** The hint and the options of the active tool, or the actions for the marked nodes. */

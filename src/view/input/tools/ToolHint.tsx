@@ -2,6 +2,7 @@
 // nodes instead.
 import { useSyncExternalStore } from 'react'
 import { nodeNamer, sentenceNamer } from '../../../text/nodeNames.ts'
+import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
 import { Icon, type IconName } from '../../icons.tsx'
 import { hintOf, type InputTexts } from '../texts.ts'
 import { actionTexts } from './actionTexts.ts'
@@ -88,7 +89,7 @@ function MarkedNodeActions(props: Props) {
   )
 }
 
-/** Until the user chooses an option, Slow gives each node the one that suits it. */
+/** Until the user chooses an option, Slow gives each node the one that suits it. None is then shown as chosen. */
 function choicesInUse({ tool, toolset, topology }: Props): ReadonlySet<string> {
   return new Set(topology.nodes.map(({ id }) => choiceOf(tool, toolset, id)))
 }
@@ -113,10 +114,10 @@ function Choices(props: Props) {
           className={styles.choice}
           aria-disabled={whyDisabled({ ...tool, choice }) !== undefined}
           title={whyDisabled({ ...tool, choice })}
-          aria-pressed={inUse.has(choice)}
+          aria-pressed={inUse.size === 1 && inUse.has(choice)}
           onClick={() => choose(choice)}
         >
-          {names[choice]}
+          {keepUnitsWithNumbers(names[choice] ?? '')}
         </button>
       ))}
     </fieldset>
