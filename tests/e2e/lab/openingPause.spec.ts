@@ -57,7 +57,12 @@ function findCoveredLabels(page: Page): Promise<string[]> {
     const bottom = document.querySelector('[data-caption-band]')?.getBoundingClientRect().bottom ?? 0
     return [...document.querySelectorAll('[data-stage] :is(text, h2, h3)')]
       .filter((label) => label.checkVisibility({ opacityProperty: true }) && label.getBoundingClientRect().width > 1)
-      .filter((label) => label.getBoundingClientRect().top < bottom - 2)
+      .filter((label) => {
+        const words = document.createRange()
+        words.selectNodeContents(label)
+        // The box of a line is a little higher than its letters.
+        return words.getBoundingClientRect().top < bottom - 3
+      })
       .map((label) => `${label.textContent} is under the caption`)
   })
 }

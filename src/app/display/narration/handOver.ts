@@ -43,13 +43,16 @@ export function startYourTurn(): void {
 }
 
 export function showMe(): void {
-  const { pattern, origin, applyEdit } = useSession.getState()
+  const { pattern, origin, applyEdit, clearToast } = useSession.getState()
   const suggestion = origin?.situation.showMe
   if (!pattern || !suggestion) return
   const { situation } = origin
   revealStage()
   // An edit that takes effect at 0 does not extend the run.
-  reportProblems(applyEdit((run) => ({ ...run, ...showMeRun(pattern, situation, suggestion) }), 0))
+  const problems = applyEdit((run) => ({ ...run, ...showMeRun(pattern, situation, suggestion) }), 0)
+  // The user has asked for this replay, so no toast needs to explain it over the drawing.
+  clearToast()
+  reportProblems(problems)
   const { setSpeed, seek, play } = usePlayback.getState()
   setSpeed('auto')
   seek(presentationOfAnswer(situation, suggestion).startUs)
