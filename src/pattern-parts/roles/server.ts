@@ -188,7 +188,10 @@ function serverMachine<Data = unknown, S extends Settings = Settings>(
     },
     states: {
       idle: { guard: 'nothingToDo', when: ({ working }) => working === 0 },
-      working: { guard: 'workerFree', when: ({ working, settings }) => working > 0 && working < workers(settings) },
+      working: {
+        guard: 'someWorkersTaken',
+        when: ({ working, settings }) => working > 0 && working < workers(settings),
+      },
       saturated: { guard: 'everyWorkerTaken', when: ({ working, settings }) => working === workers(settings) },
     },
   })
@@ -232,7 +235,7 @@ export function createServerRole<Data = unknown, S extends Settings = Settings, 
       queueSize: (settings) => fixed?.queue ?? Number(settings.queue),
       ...behaviour,
     }),
-    possible: (settings: S) => ({ workerFree: workers(settings) > 1 }),
+    possible: (settings: S) => ({ someWorkersTaken: workers(settings) > 1 }),
     answersErrors: true,
     work: 'light',
     show: serverFields.show,

@@ -200,7 +200,7 @@ export const appMachine = reducerMachine<AppContext, AppEvent, CacheSettings>({
   },
   states: {
     idle: { guard: 'hasNoRequests', when: (context) => context.open.size === 0 },
-    working: { guard: 'hasNoQueries', when: (context) => context.open.size > 0 && context.loads === 0 },
+    working: { guard: 'hasRequestsButNoQueries', when: (context) => context.open.size > 0 && context.loads === 0 },
     loading: { guard: 'hasQueries', when: (context) => context.loads > 0 },
   },
 })

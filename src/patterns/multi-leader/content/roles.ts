@@ -63,7 +63,7 @@ const leader = defineRole({
   title: { en: 'Leader', fr: 'Leader' },
   kind: 'database',
   machine: leaderMachine,
-  possible: ({ conflict }) => ({ severalOfOne: conflict !== 'lww' && conflict !== 'fww' }),
+  possible: ({ conflict }) => ({ hasConflict: conflict !== 'lww' && conflict !== 'fww' }),
   usesDisk: true,
   clock: 'timeOfDay',
   show: leaderFields.show,

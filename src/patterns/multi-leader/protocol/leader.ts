@@ -207,8 +207,8 @@ export const leaderMachine = reducerMachine<Leader, LeaderEvent, MultiLeaderSett
     keepOther: resolveConflict,
   },
   states: {
-    settled: { guard: 'oneOfEach', when: (leader) => conflictedKeys(leader).length === 0 },
-    undecided: { guard: 'severalOfOne', when: (leader) => conflictedKeys(leader).length > 0 },
+    settled: { guard: 'noConflict', when: (leader) => conflictedKeys(leader).length === 0 },
+    undecided: { guard: 'hasConflict', when: (leader) => conflictedKeys(leader).length > 0 },
   },
 })
 

@@ -78,7 +78,7 @@ const broker = defineRole({
   title: { en: 'Broker', fr: 'Broker' },
   kind: 'broker',
   machine: brokerMachine,
-  possible: ({ durable }) => ({ subscriberOffline: durable !== 'none' }),
+  possible: ({ durable }) => ({ persistentSessionOffline: durable !== 'none' }),
   usesDisk: true,
   show: (context) => merge(brokerFields.show(context), sessionFields.show(context)),
   states: {

@@ -229,8 +229,8 @@ export const brokerMachine = reducerMachine<BrokerContext, PacketEvent | BrokerT
     look: withPersistence(checkKeepAlive),
   },
   states: {
-    forwarding: { guard: 'allConnected', when: (context) => !hasOfflineSubscriber(context) },
-    keeping: { guard: 'subscriberOffline', when: (context) => hasOfflineSubscriber(context) },
+    forwarding: { guard: 'noPersistentSessionOffline', when: (context) => !hasOfflineSubscriber(context) },
+    keeping: { guard: 'persistentSessionOffline', when: (context) => hasOfflineSubscriber(context) },
   },
 })
 

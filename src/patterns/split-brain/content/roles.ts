@@ -25,10 +25,10 @@ const client = createClientRole<SplitBrainSettings, SplitBrainTrace>({
 const node = defineRole({
   title: { en: 'Server', fr: 'Serveur' },
   machine: serverMachine,
-  possible: ({ fencing }, variant) => ({
-    ...decidedGuard('needsGrant', variant === 'quorum' || variant === 'lease'),
-    staleToken: fencing === true,
-  }),
+  possible({ fencing }, variant) {
+    const asks = variant === 'quorum' || variant === 'lease'
+    return { ...decidedGuard('needsGrant', asks), electionLost: asks, granted: asks, staleToken: fencing === true }
+  },
   work: 'light',
   usesDisk: true,
   show: sellerFields.show,

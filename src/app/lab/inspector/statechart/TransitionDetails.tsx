@@ -18,12 +18,13 @@ export function TransitionDetails({ chart, wholeChart, selected, ...props }: Pro
   const { coverage } = props
   const details = useTexts(detailTexts)
   const texts = useTexts(coverageTexts)
-  const ruledOut = new Set(chart.transitions.filter((transition) => transition.ruledOut).map(({ id }) => id))
-  const tableProps = { ...props, chart: wholeChart, ruledOut }
+  // The table has every state, and the same labels as the drawing.
+  const tableProps = { ...props, chart: { ...wholeChart, transitions: chart.transitions } }
+  const hasRuledOut = chart.transitions.some(({ ruledOut }) => ruledOut)
   return (
     <>
       {chart.transitions.some(({ derived }) => derived) && <p className={css.note}>{texts.derivedExplanation}</p>}
-      {coverage && <CoveragePanel chart={wholeChart} coverage={coverage} hasRuledOut={ruledOut.size > 0} />}
+      {coverage && <CoveragePanel chart={wholeChart} coverage={coverage} hasRuledOut={hasRuledOut} />}
       {selected !== null && (
         <div className={css.selectedState}>
           <TransitionTable {...tableProps} from={statePathOfBox(selected)} />

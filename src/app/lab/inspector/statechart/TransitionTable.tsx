@@ -16,14 +16,12 @@ interface Props {
   readonly labeller: Labeller
   /** The ids of the transitions that the node may have taken last. */
   readonly highlighted: ReadonlySet<number>
-  /** The ids of the transitions that the run's settings rule out. */
-  readonly ruledOut: ReadonlySet<number>
   readonly coverage?: CoverageView | undefined
   /** If set, the table lists only the transitions that apply in the state with this path: its own, then its ancestors'. */
   readonly from?: string
 }
 
-export function TransitionTable({ chart, labeller, highlighted, ruledOut, coverage, from }: Props) {
+export function TransitionTable({ chart, labeller, highlighted, coverage, from }: Props) {
   const m = useMessages()
   const details = useTexts(detailTexts)
   const titleOf = (path: string) => {
@@ -69,7 +67,7 @@ export function TransitionTable({ chart, labeller, highlighted, ruledOut, covera
                     </td>
                     <td>{renderTargets(transition)}</td>
                   </tr>
-                  {ruledOut.has(transition.id) && (
+                  {transition.ruledOut && (
                     <tr>
                       <td colSpan={2} className={css.unreached}>
                         {coverageTexts[m.language].ruledOut}
