@@ -1,12 +1,13 @@
 // Attaches edges to the top or bottom of the boxes that they connect. Edges on the same side are ordered by the
 // direction they come from, so that they do not cross there.
+
 import type { ChartState } from '../../sim/machine/statechart.ts'
 import type { Point, Size } from '../geometry/boxes.ts'
 import type { Edge } from './edges.ts'
+import { CORNER_MARGIN } from './levelLayout.ts'
 
 /** The gap between two edges on one side of a box, and their minimum distance from its corners, in px. */
 const PORT_GAP = 16
-const CORNER_MARGIN = 12
 /** How far (px) an edge runs straight beyond a box's row, so that it enters its arrowhead from behind. */
 const STUB = 7
 

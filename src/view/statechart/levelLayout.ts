@@ -82,7 +82,10 @@ export function layOutLevel(input: LevelInput): Level {
       const { from, to, flipped } = dagreEdges[index] as DagreEdge
       const { points, x, y } = edgeLayouts[index] as DagreEdgeLayout
       // Drop dagre's end points, because attachEdges.ts decides where an edge meets a box.
-      const bends = straightenThroughRows(points.slice(1, -1), rowHeights)
+      const inner = points.slice(1, -1)
+      const isBare = inner.length === 1 && x === undefined && !crossesBorder(segment)
+      const ends = [from, to].map((id) => nodes.get(id) as DagreNode)
+      const bends = straightenThroughRows(isBare ? inner.map((bend) => keepBetween(bend, ends)) : inner, rowHeights)
       if (isPort(from)) bends.unshift({ x: (points[0] as Point).x, y: -padding.top })
       if (isPort(to)) bends.push({ x: (points.at(-1) as Point).x, y: height + padding.bottom })
       return {
@@ -183,6 +186,16 @@ function extentOf(nodes: readonly DagreNode[], edgeLayouts: readonly DagreEdgeLa
 
 function maxYOf({ points }: DagreEdgeLayout): number {
   return Math.max(...points.map(({ y }) => y))
+}
+
+/** The distance from a box's side to the outermost edge that can meet it. */
+export const CORNER_MARGIN = 12
+
+/** Returns the bend of an edge without a label between two rows, which dagre may have put beyond both of its boxes. */
+function keepBetween({ x, y }: Point, boxes: readonly DagreNode[]): Point {
+  const left = Math.min(...boxes.map((box) => box.x - box.width / 2)) + CORNER_MARGIN
+  const right = Math.max(...boxes.map((box) => box.x + box.width / 2)) - CORNER_MARGIN
+  return { x: Math.min(right, Math.max(left, x)), y }
 }
 
 /** Returns the height of each row, keyed by the y coordinate of its centre. */
