@@ -139,11 +139,12 @@ export function createJudge(
   }
 
   /** The stop from before the first fault, if the ruling hides it. A fault does not improve a stopped system. */
-  function findEarlierStop(ruling: Ruling, present: Present, moment: Moment): Judged | undefined {
+  function findEarlierStop(ruling: Ruling, usual: Judged, present: Present, moment: Moment): Judged | undefined {
     const { firstFault, t } = moment
     if (!rules || ruling.level === 'stopped' || !firstFault) return undefined
-    // A fault that comes early would hide settings that cannot work.
-    if (!isStillStopped(log, firstFault, t) && !(warning && hasNeverServed(log, present))) return undefined
+    // An early fault would hide settings that cannot work. A warning can be harmless, so a stop that shows keeps its cause.
+    const isHidden = warning && usual.level !== 'stopped' && hasNeverServed(log, firstFault, present)
+    if (!isHidden && !isStillStopped(log, firstFault, t)) return undefined
     return write({ ...overrule(present, moment, 0), level: 'stopped', countedFrom: 0 }, present)
   }
 
@@ -167,7 +168,7 @@ export function createJudge(
       findWorking(ruling, present, moment) ??
       findDoubtfulRecovery(ruling, present, moment) ??
       write(count(ruling, present, moment), present)
-    const stop = findEarlierStop(ruling, present, moment)
+    const stop = findEarlierStop(ruling, status, present, moment)
     if (!stop) return status
     // Once the stop is over, its failures must still be able to refute `working`.
     return status.workingSince === undefined ? stop : { ...stop, workingSince: status.workingSince }

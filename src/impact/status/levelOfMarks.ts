@@ -28,6 +28,8 @@ export function levelOfMarks(ended: readonly Ended[], { t, faults }: Pick<Presen
 export interface FirstFault {
   readonly at: number
   readonly levelBefore: Level | null | undefined
+  /** True if the pattern's own rules have said `stopped` since then. */
+  hasStoppedSystem(): boolean
 }
 
 /** True if the system was stopped before its first fault, and has served nothing since. */
@@ -40,10 +42,10 @@ export function isStillStopped(log: FullRequestLog, fault: FirstFault, t: number
   return served === 0 && countEnded(log, t) >= FAILURES_TO_STOP
 }
 
-/** True if requests have been sent for a while, ten have ended and none was served, although no fault strikes at random. */
-export function hasNeverServed(log: FullRequestLog, { t, faults }: Pick<Present, 't' | 'faults'>): boolean {
+/** True if requests have been sent for a while, and ten have ended with none served, which the faults do not explain. */
+export function hasNeverServed(log: FullRequestLog, fault: FirstFault, { t, faults }: Present): boolean {
   const wasTried = countSent(log, t - WELL_BEFORE_US) > 0 && countEnded(log, t) >= FAILURES_TO_STOP
-  return wasTried && countServed(log, t) === 0 && !strikeAtRandom(faults)
+  return wasTried && countServed(log, t) === 0 && !strikeAtRandom(faults) && !fault.hasStoppedSystem()
 }
 
 /** True if, of the latest requests sent at `from` or later, several have timed out, or most have failed or stay unanswered. */

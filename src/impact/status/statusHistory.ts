@@ -124,7 +124,10 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
 
   function firstFaultAt(t: number): FirstFault | undefined {
     if (t < times.firstFault || t >= times.actionAfterFault) return undefined
-    return { at: times.firstFault, levelBefore: changeBefore(times.firstFault)?.level }
+    const at = times.firstFault
+    const isRuledStop = (change: StatusChange) => change.level === 'stopped' && change.countedFrom === undefined
+    const hasStoppedSystem = () => changes.some((change) => change.t >= at && change.t < t && isRuledStop(change))
+    return { at, levelBefore: changeBefore(at)?.level, hasStoppedSystem }
   }
 
   const judgeAt = (t: number, folded: Folded) =>

@@ -111,9 +111,6 @@ export function describeCapacity(present: Present, { stop: { id }, capacity, arr
   }
 }
 
-const FILLS = { en: 'its queue fills up', fr: 'sa file se remplit' }
-const REJECTS = { en: 'it rejects the rest', fr: 'les autres sont rejetées' }
-
 function findOverload(present: Present, route: Route): Trouble | undefined {
   const load = bottleneckOf(present, route)
   const { stop, arriving, capacity, isSwamped } = load
@@ -122,9 +119,8 @@ function findOverload(present: Present, route: Route): Trouble | undefined {
   const waitMs = (queued: number) => (1000 * queued) / capacity
   const queued = queuedAt(present, stop.id)
   const isBounded = waitMs(stop.queue ?? Infinity) + timesOf(present, route).meanMs < route.timeoutMs
-  // A full queue has one free place each time that a request leaves it.
-  const isFull = queued >= (stop.queue ?? Infinity) - 1
-  if (isBounded && !isSwamped) return { ...overload, level: 'degraded', effect: isFull ? REJECTS : FILLS }
+  if (isBounded && !isSwamped)
+    return { ...overload, level: 'degraded', effect: { en: 'it rejects the rest', fr: 'les autres sont rejetées' } }
   // A server that skips expired requests can still serve some in time.
   if (arriving > 1.3 * capacity && waitMs(queued) > 3 * route.timeoutMs && route.settings.dropExpired !== true) {
     const effect = { en: 'all time out in its queue', fr: 'toutes expirent dans sa file' }

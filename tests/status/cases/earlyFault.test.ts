@@ -35,6 +35,7 @@ const HASTY_CALL = { pattern: 'timeout', variant: 'fixed', parameters: { serverT
 test.each([
   [HASTY_VOTE, 'crash p1 at 1s', /^stopped: A vote takes about 45 ms to arrive/],
   [HASTY_CALL, 'delay +1ms on bank->* from 1s', /^stopped: A call typically takes 340 ms/],
+  [{ pattern: 'quorum-store', parameters: { N: 7 }, until: '6s' }, 'delay +2s on * from 0s', /^stopped: All links add/],
   [HASTY_VOTE, 'drop 30% on * from 1s', /^null: 30% of messages are lost/],
   [{ ...HASTY_VOTE, parameters: {} }, 'crash p1 at 1s', /^degraded: Bank A is down/],
 ])('an early fault hides no setting that cannot work: %j, %s', async (run, line, status) => {
@@ -45,4 +46,16 @@ test('one lucky request after such a stop does not make the system `working`', a
   const parameters = { requestRate: 4, arrivals: 'regular', latency: 1000, jitter: 0, timeout: 200, stabilize: false }
   const run = { pattern: 'chord', variant: 'fingerTable', seed: 480294, parameters, until: '6s' }
   expect(await statusAtEnd({ ...run, interventions: ['cut n42->n26 from 423ms'] })).toMatch(/^degraded: A round trip/)
+})
+
+test.each([
+  [
+    { pattern: 'circuit-breaker', variant: 'rate', parameters: { slidingWindowSize: 5 }, until: '6.5s' },
+    5,
+    /still open/,
+  ],
+  [{ pattern: 'retry', variant: 'exponential', parameters: { backoffCap: 50 }, until: '8.1s' }, 8, /^working: /],
+])('a harmless warning is not blamed for an outage: %j', async (run, seconds, status) => {
+  const interventions = ['crash service at 0s', `restart service at ${seconds}s`]
+  expect(await statusAtEnd({ ...run, interventions })).toMatch(status)
 })
