@@ -119,8 +119,10 @@ function findOverload(present: Present, route: Route): Trouble | undefined {
   const waitMs = (queued: number) => (1000 * queued) / capacity
   const queued = queuedAt(present, stop.id)
   const isBounded = waitMs(stop.queue ?? Infinity) + timesOf(present, route).meanMs < route.timeoutMs
-  if (isBounded && !isSwamped)
-    return { ...overload, level: 'degraded', effect: { en: 'it rejects the rest', fr: 'les autres sont rejetées' } }
+  if (isBounded && !isSwamped) {
+    const effect = { en: 'its queue eventually overflows', fr: 'sa file finit par déborder' }
+    return { ...overload, level: 'degraded', effect }
+  }
   // A server that skips expired requests can still serve some in time.
   if (arriving > 1.3 * capacity && waitMs(queued) > 3 * route.timeoutMs && route.settings.dropExpired !== true) {
     const effect = { en: 'all time out in its queue', fr: 'toutes expirent dans sa file' }

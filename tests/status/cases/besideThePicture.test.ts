@@ -128,13 +128,11 @@ test.each([
   expect(await endOf({ pattern: 'stream-windows', interventions, until: '30s' })).toMatch(status)
 })
 
-test.each([
-  ['2.1s', 'so its queue fills up.'],
-  ['9s', 'so it rejects the rest.'],
-])('an overloaded service rejects nothing until its queue is full: at %s, “%s”', async (until, effect) => {
+test('an overloaded service is not said to reject the requests that its queue still takes', async () => {
   const parameters = { ...UNHURRIED, limiter: false }
-  const interventions = ['traffic x7 from 2s']
-  expect(await endOf({ pattern: 'rate-limiter', parameters, interventions, until })).toContain(effect)
+  expect(
+    await endOf({ pattern: 'rate-limiter', parameters, interventions: ['traffic x7 from 2s'], until: '5.6s' }),
+  ).toContain('so its queue eventually overflows. Rate limiting is off.')
 })
 
 test.each([
