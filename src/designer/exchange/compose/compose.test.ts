@@ -101,6 +101,7 @@ test.each([
   ['image: shop, depends_on: [migrate, kv]', ['web > kv']],
   ['image: blog, depends_on: [migrate]', []],
   ['image: shop, depends_on: [admin]', ['web > admin']],
+  ['image: shop, depends_on: [admin, migrate]', ['web > admin']],
 ])('a service with {%s} uses the stores of a job only if it names none, and shares its program', (fields, calls) => {
   const { wiring } = imported(`services:
   web: { ports: [80], ${fields} }
@@ -412,6 +413,8 @@ describe('a worker', () => {
     ['build: ., image: shop', 'build: { context: ., dockerfile: docker/Dockerfile.jobs }, image: shop', true],
     ['build: ., image: shop', 'build: { dockerfile: docker/Dockerfile }, image: shop:latest', true],
     ['build: ., image: shop', 'build: { context: docker, dockerfile: Dockerfile.jobs }, image: shop', false],
+    ['build: ., image: "shop:$TAG"', 'build: { dockerfile: jobs/Dockerfile }, image: "shop:$TAG"', true],
+    ['build: ., image: "shop:$WEB"', 'build: { dockerfile: jobs/Dockerfile }, image: "shop:$JOBS"', false],
     ['build: { dockerfile_inline: FROM node }', 'build: { dockerfile_inline: FROM node }', true],
     ['build: { dockerfile_inline: FROM node }', 'build: { dockerfile_inline: FROM python }', false],
     ['build: .', 'build: { dockerfile_inline: FROM python }', false],

@@ -131,7 +131,9 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
   const networks = merged('networks').map(([network]) => network)
   const build = fields.build ? buildOf(layers) : undefined
   const imageName = textOf(fields.image).replace(/@.*|:[^/]*$/g, '')
-  const tag = textOf(fields.image).slice(imageName.length) || ':latest'
+  // Two variables without a value may stand for two images.
+  const written = scalarOf(fields.image)
+  const tag = hasUnsetVariable(written) ? written : textOf(written).slice(imageName.length) || ':latest'
   const image = build ? '' : imageName
   const links = merged('links').map(([link]) => link.toLowerCase().split(':'))
   return {

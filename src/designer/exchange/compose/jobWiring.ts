@@ -11,8 +11,10 @@ export function findStoresOfJobs(
   all: readonly ComposeService[],
   namedBy: (service: ComposeService) => readonly ComposeService[],
 ): ComposeService[] {
-  if (isProxy(service) || [service, ...namedBy(service)].some(holdsData)) return []
   const isOwnJob = (other: ComposeService) => runSameCode(service, other) && reasonToSkip(other, all) === texts.job
+  // A front end often has the same base image as the API that it calls, and as that API's migration.
+  const callsOwnProgram = namedBy(service).some((other) => runSameCode(service, other) && !isOwnJob(other))
+  if (isProxy(service) || callsOwnProgram || [service, ...namedBy(service)].some(holdsData)) return []
   // The set grows as it is read, since a job can wait for another.
   const waiters = new Set([service])
   for (const { dependencies } of waiters)
