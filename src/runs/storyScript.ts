@@ -7,7 +7,7 @@ import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultOrRepairIn } from '../pattern-api/faultActions.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import { isFault } from '../sim/interventionCategory.ts'
-import { endingAt } from '../sim/interventions/activeFaults.ts'
+import { endingAt, ends, endTime } from '../sim/interventions/activeFaults.ts'
 import { printIntervention } from '../sim/interventions/syntax/print.ts'
 import type { Run } from '../sim/run.ts'
 import { checkRun } from './checkRun.ts'
@@ -44,9 +44,8 @@ export function hasStoppedScript(story: Run, run: Run, pattern: Pattern): boolea
 }
 
 /**
- * Returns copies of the first dropped lines that the run can take, all of one instant. Once added, they are the user's,
- * because they are copies and come after the script has stopped.
- * It skips a line that would be refused, or that would make another invalid, such as the user's later crash of that node.
+ * Returns the first dropped lines that the run can take, all of one instant. They are copies, so that they count as the
+ * user's. It skips a line that would be refused, or would make another invalid, such as the user's later crash of that node.
  */
 export function findNextLines(story: Run, run: Run, pattern: Pattern): Intervention[] {
   const remaining = remainingScript(story, run, pattern)
@@ -55,7 +54,9 @@ export function findNextLines(story: Run, run: Run, pattern: Pattern): Intervent
   for (const line of dropped.sort((a, b) => startTime(a) - startTime(b))) {
     if (next.some((first) => startTime(first) < startTime(line))) break
     const interventions = [...run.interventions, ...next, line]
-    if (checkRun({ ...run, interventions }, pattern).length === 0) next.push({ ...line })
+    const healsNothing =
+      line.kind === 'heal' && !interventions.some((one) => ends(line, one) && endTime(one, interventions) === line.at)
+    if (!healsNothing && checkRun({ ...run, interventions }, pattern).length === 0) next.push({ ...line })
   }
   return next
 }

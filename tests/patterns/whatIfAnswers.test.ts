@@ -263,6 +263,11 @@ describe('the story’s next event', () => {
     expect(addNext()).toEqual(['crash s5 at 900ms'])
   })
 
+  test('does not heal a network that the user has healed', async () => {
+    const { addNext } = await ask('cap/answer-or-be-right', 'reconciliation', 'heal at 2.05s')
+    expect(addNext()).toEqual([])
+  })
+
   test('is the user’s line, which an earlier edit keeps, and Undo takes back', async () => {
     const { add, addNext, lines, session, story, run, pattern } = await ask(RAFT, 'heartbeats', 'crash s3 at 800ms')
     const before = run()
