@@ -1,5 +1,4 @@
-// `npm run statuses -- [PATTERN…] [--runs 24] [--seed 1]` checks the statuses, and takes `--sentences` or `--tools`.
-// With `--against FOLDER`, it lists what another checkout says differently instead.
+// `npm run statuses`: checks the statuses, or lists what another checkout says differently.
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
@@ -14,16 +13,25 @@ function exitWithError({ message }: { readonly message: string }): never {
   process.exit(2)
 }
 
-const { positionals, values } = parseArgs({
-  allowPositionals: true,
-  options: {
-    runs: { type: 'string', default: '24' },
-    seed: { type: 'string', default: '1' },
-    sentences: { type: 'boolean' },
-    tools: { type: 'boolean' },
-    against: { type: 'string' },
-  },
-})
+const USAGE = 'Usage: npm run statuses -- [PATTERN…] [--runs 24] [--seed 1] [--sentences | --tools | --against FOLDER]'
+const OPTIONS = {
+  runs: { type: 'string', default: '24' },
+  seed: { type: 'string', default: '1' },
+  sentences: { type: 'boolean' },
+  tools: { type: 'boolean' },
+  against: { type: 'string' },
+} as const
+
+function readArguments() {
+  try {
+    return parseArgs({ allowPositionals: true, options: OPTIONS })
+  } catch {
+    return exitWithError({ message: USAGE })
+  }
+}
+
+const { positionals, values } = readArguments()
+if (values.against === '') exitWithError({ message: USAGE })
 const [runs, seed] = [Number(values.runs), Number(values.seed)]
 if (![runs, seed].every(Number.isInteger)) exitWithError({ message: '--runs and --seed take whole numbers.' })
 const extraIds = values.against === undefined ? [] : [DESIGNS]
