@@ -24,5 +24,5 @@ export function lacksAnswer(session: SessionState): boolean {
   if (!origin?.isEdited || origin.shown || !origin.situation.showMe) return false
   // “Show me” would discard the work on a task, or the question of a “what if?”.
   if (!run || isTask(run) || opening.whatIf) return false
-  return presentsSituation(session) && suggestionOf(session) !== undefined
+  return presentsSituation(session)
 }

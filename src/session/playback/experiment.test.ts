@@ -203,7 +203,7 @@ test('the suggested edit pauses on its answer, and any other has none', async ()
   expect(playback().concluded).toBe('end')
 })
 
-test('an edit that is not the suggested one lacks its answer, unless “Show me” would do harm or has none to give', async () => {
+test('an edit that is not the suggested one lacks its answer, unless “Show me” would do harm', async () => {
   const { session, pattern } = await start({ ...opening, tryThis: words })
   function lacksAnswerAfter(edit: () => unknown): boolean {
     edit()
@@ -217,8 +217,8 @@ test('an edit that is not the suggested one lacks its answer, unless “Show me�
   expect(lacksAnswerAfter(() => session().applyEdit(() => showMeRun(pattern, opening, showMe), 0))).toBe(false)
   expect(
     lacksAnswerAfter(() => session().addInterventions(crashAt(500_000))),
-    'withdrawn',
-  ).toBe(false)
+    'it has cancelled the script',
+  ).toBe(true)
   expect(
     lacksAnswerAfter(() => session().applyEdit(task)),
     'task',

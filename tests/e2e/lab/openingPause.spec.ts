@@ -166,6 +166,9 @@ for (const viewport of [
         // A phone's row has room for three buttons.
         const why = main.getByRole('button', { name: /Pourquoi/ })
         await expect(main.getByRole('button', { name: texts.playOn }).or(why).first()).toBeVisible()
+        // The question never takes the place of a violation's sentence.
+        if (await why.first().isVisible())
+          expect((await main.locator('[data-conclusion] > p').first().boundingBox())?.width).toBeGreaterThan(TOUCH_PX)
         await expectTidy('at the end')
       })
   })

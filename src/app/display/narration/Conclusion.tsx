@@ -41,7 +41,7 @@ export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
   const box = useRef<HTMLDivElement>(null)
   const conclusion = concluded === 'end' ? null : concluded.conclusion
   const isAnswer = useSession(({ origin }) => origin?.shown?.answer === conclusion)
-  const { question, standsAlone } = useQuestion(box, isAnswer)
+  const { question, isCrowded } = useQuestion(box, isAnswer)
   const outcome = conclusion ? null : whatIf
   useFlag(useIsQuestionInBand, question !== undefined)
   useFlag(useIsStatusTold, outcome?.tellsStatus === true)
@@ -49,13 +49,19 @@ export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
   const claim = outcome?.claim ?? violation?.claim
   const tellsViolation = outcome ? outcome.claim !== undefined : conclusion === null
   const change = outcome && `${runName ? `${runName} · ` : ''}${keepUnitsWithNumbers(text(outcome.says))}`
+  // Without a violation, an ending's sentence adds little to the card.
+  const standsAlone = isCrowded && !violation
   const ending = change ?? <Ending violation={violation} />
   return (
     <div ref={box} className={css.conclusion} data-conclusion>
-      {question && isAnswer && <p className={css.answered}>{question}</p>}
+      {question && isAnswer && (
+        <p className={css.answered} data-answered>
+          {question}
+        </p>
+      )}
       <p className={standsAlone ? 'visually-hidden' : css.says}>{conclusion ? text(conclusion) : ending}</p>
       {question && !isAnswer && (
-        <p className={css.tryThis} data-try-this>
+        <p className={css.tryThis} data-try-this={violation ? 'beside-violation' : true}>
           {question}
         </p>
       )}
@@ -85,7 +91,7 @@ function Ending({ violation }: { readonly violation: Headline | undefined }) {
 /**
  * Returns the situation's question if the conclusion in `box` is to show it. At the pause, a phone and an embed ask it in
  * their strip, which later has the status. The lab leaves it in the side panel if it overflows the caption's band.
- * Without that panel, it `standsAlone` at an ending, whose sentence adds little to the card.
+ * Without that panel, an ending that overflows `isCrowded`.
  */
 function useQuestion(box: RefObject<HTMLElement | null>, isAnswer: boolean) {
   const text = useText()
@@ -107,5 +113,5 @@ function useQuestion(box: RefObject<HTMLElement | null>, isAnswer: boolean) {
   }, [box, layout])
   const overflows = overflowing === layout
   if (!question || (overflows && hasOtherPlace)) return {}
-  return { question: keepUnitsWithNumbers(question), standsAlone: overflows && isAskingAgain }
+  return { question: keepUnitsWithNumbers(question), isCrowded: overflows && isAskingAgain }
 }

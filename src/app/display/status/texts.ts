@@ -37,7 +37,7 @@ const fr: typeof en = {
   invitation: 'Choisissez un nœud ou un lien à mettre en panne.',
   faultsInAll: (count) => `(${count}\u00a0pannes en tout)`,
   scriptStopped: 'Le scénario de l’histoire est interrompu.',
-  nextInStory: (lines) => `Suite de l’histoire\u00a0: ${lines}`,
+  nextInStory: (lines) => `Suite de l’histoire\u202f: ${lines}`,
   events: 'Ce qui s’est passé',
   about: (run) => `État de «\u202f${run}\u202f»`,
   violation(summary, count, title, time) {

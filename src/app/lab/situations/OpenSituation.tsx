@@ -22,10 +22,12 @@ export function OpenSituation({ pattern }: { readonly pattern: Pattern }) {
   const texts = useTexts(situationTexts)
   const narration = useTexts(narrationTexts)
   const origin = useSession((session) => session.origin)
-  const suggestion = useSession(suggestionOf)
   const isInBand = useIsQuestionInBand()
   const isAsking = useIsAsking()
   const isAskingAgain = useIsAskingAgain()
+  const suggestion = useSession((session) =>
+    isAskingAgain ? session.origin?.situation.tryThis : suggestionOf(session),
+  )
   const isChanged = useSession(hasChanges)
   const isDescribed = !useHasCard() && !isChanged
   const { situation, isEdited = false, shown } = origin ?? {}
