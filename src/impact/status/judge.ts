@@ -53,6 +53,8 @@ export interface Judged extends Status {
   readonly workingSince?: number
   /** Set if the level comes from the marks: it describes the requests that were sent at this time or later. */
   readonly countedFrom?: number
+  /** Set on a stop that does not come from the faults. */
+  readonly isEarlierStop?: true
 }
 
 export type Judge = (moment: Moment) => Judged
@@ -145,7 +147,7 @@ export function createJudge(
     // An early fault would hide settings that cannot work. A warning can be harmless, so a stop that shows keeps its cause.
     const isHidden = warning && usual.level !== 'stopped' && hasNeverServed(log, firstFault, present)
     if (!isHidden && !isStillStopped(log, firstFault, t)) return undefined
-    return write({ ...overrule(present, moment, 0), level: 'stopped', countedFrom: 0 }, present)
+    return write({ ...overrule(present, moment, 0), level: 'stopped', countedFrom: 0, isEarlierStop: true }, present)
   }
 
   /** A `working` ruling, unless the marks refute it. */

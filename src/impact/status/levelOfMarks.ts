@@ -28,7 +28,7 @@ export function levelOfMarks(ended: readonly Ended[], { t, faults }: Pick<Presen
 export interface FirstFault {
   readonly at: number
   readonly levelBefore: Level | null | undefined
-  /** True if the pattern's own rules have said `stopped` since then. */
+  /** True if the system has been `stopped` since then, other than by an earlier stop. */
   hasStoppedSystem(): boolean
 }
 

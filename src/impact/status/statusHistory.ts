@@ -125,8 +125,8 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
   function firstFaultAt(t: number): FirstFault | undefined {
     if (t < times.firstFault || t >= times.actionAfterFault) return undefined
     const at = times.firstFault
-    const isRuledStop = (change: StatusChange) => change.level === 'stopped' && change.countedFrom === undefined
-    const hasStoppedSystem = () => changes.some((change) => change.t >= at && change.t < t && isRuledStop(change))
+    const isOwnStop = (change: StatusChange) => change.level === 'stopped' && !change.isEarlierStop
+    const hasStoppedSystem = () => changes.some((change) => change.t >= at && change.t < t && isOwnStop(change))
     return { at, levelBefore: changeBefore(at)?.level, hasStoppedSystem }
   }
 

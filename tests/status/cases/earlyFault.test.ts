@@ -36,6 +36,7 @@ test.each([
   [HASTY_VOTE, 'crash p1 at 1s', /^stopped: A vote takes about 45 ms to arrive/],
   [HASTY_CALL, 'delay +1ms on bank->* from 1s', /^stopped: A call typically takes 340 ms/],
   [{ pattern: 'quorum-store', parameters: { N: 7 }, until: '6s' }, 'delay +2s on * from 0s', /^stopped: All links add/],
+  [{ pattern: 'quorum-store', parameters: { N: 7 }, until: '5s' }, 'delay +2s on * from 0s to 4s', /^degraded: /],
   [HASTY_VOTE, 'drop 30% on * from 1s', /^null: 30% of messages are lost/],
   [{ ...HASTY_VOTE, parameters: {} }, 'crash p1 at 1s', /^degraded: Bank A is down/],
 ])('an early fault hides no setting that cannot work: %j, %s', async (run, line, status) => {
