@@ -21,7 +21,7 @@ import { membershipFields, voterFields } from './trace.ts'
 export const TIMERS_OFF: Status = say(
   null,
   'There is no working leader. This run’s settings turn the timers off. Use a node’s “Start an election” action.',
-  'Aucun leader n’est en fonction. Les paramètres de cette exécution désactivent les temporisateurs. Utilisez l’action «\u00a0Lancer une élection\u00a0» d’un nœud.',
+  'Aucun leader n’est en fonction. Les paramètres de cette exécution désactivent les temporisateurs. Choisissez «\u00a0Lancer une élection\u00a0» dans le menu d’un nœud.',
 )
 
 interface RaftOptions {

@@ -120,7 +120,7 @@ function findOverload(present: Present, route: Route): Trouble | undefined {
   const queued = queuedAt(present, stop.id)
   const isBounded = waitMs(stop.queue ?? Infinity) + timesOf(present, route).meanMs < route.timeoutMs
   if (isBounded && !isSwamped) {
-    const effect = { en: 'its queue eventually overflows', fr: 'sa file finit par déborder' }
+    const effect = { en: 'it rejects when full', fr: 'les autres sont rejetées quand sa file est pleine' }
     return { ...overload, level: 'degraded', effect }
   }
   // A server that skips expired requests can still serve some in time.
