@@ -160,6 +160,8 @@ test.each([
   const design = {
     faultlineDesign: 1,
     components: [
+      { id: 'bots', kind: 'client', rate: 8 },
+      { id: 'maps', kind: 'third-party', rateLimit: 10 },
       { id: 'users', kind: 'client', rate: 8, routes: { write: 1 } },
       { id: 'app', kind: 'service', routes: { write: [{ publish: 'jobs' }] } },
       { id: 'jobs', kind: 'queue', leaseMs: 1000, maxDeliveries: 3 },
@@ -167,6 +169,7 @@ test.each([
       { id: 'smtp', kind: 'third-party', timeMs: 100, ...smtp },
     ],
     connections: [
+      { from: 'bots', to: 'maps', timeoutMs: 1000 },
       { from: 'users', to: 'app', timeoutMs: 1000 },
       { from: 'app', to: 'jobs', timeoutMs: 300 },
       { from: 'jobs', to: 'mailer' },

@@ -10,6 +10,7 @@ import { counted, toSentence } from '../../text/sentences.ts'
 import { getsRequests } from '../control/configuration.ts'
 import type { Queue, Worker } from '../design.ts'
 import { findComponent, targetsOf } from '../document/wiring.ts'
+import { reaches } from '../editing/reach.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
 import { designFields } from '../shownFields.ts'
 import { describeDown, serve, type Walk } from './calls.ts'
@@ -86,7 +87,8 @@ function findLongWait(now: Now, queue: Queue, strain: LocalizedText | undefined)
   const waiting = describeWaiting(count)
   // Beside idle workers, the messages have failed, and wait for their lease to expire.
   const busy = workers.reduce((sum, { node }) => sum + (designFields.of(now.nodes[node]).busy ?? 0), 0)
-  const cause = strain ?? (busy >= slots / 2 ? WORKERS_BEHIND : describeOverload(now))
+  const isDownstream = (id: string) => reaches(now.design, queue.id, id, 'calls-and-messages')
+  const cause = strain ?? (busy >= slots / 2 ? WORKERS_BEHIND : describeOverload(now, isDownstream))
   return cause
     ? say('behind', `${cause.en}, and ${waiting.en}.`, `${cause.fr}, et ${waiting.fr}.`)
     : say('behind', `${waiting.en}.`, `${waiting.fr}.`)
