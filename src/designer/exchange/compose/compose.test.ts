@@ -102,10 +102,14 @@ test.each([
   ['image: blog, depends_on: [migrate]', []],
   ['image: shop, depends_on: [admin]', ['web > admin']],
   ['image: shop, depends_on: [admin, migrate]', ['web > admin']],
+  ['image: shop, depends_on: [api, migrate]', ['web > api']],
+  ['image: shop, depends_on: [pdf, migrate]', ['web > db', 'web > pdf']],
 ])('a service with {%s} uses the stores of a job only if it names none, and shares its program', (fields, calls) => {
   const { wiring } = imported(`services:
   web: { ports: [80], ${fields} }
   admin: { image: shop, ports: [81], depends_on: [db] }
+  api: { build: ./api, depends_on: [db] }
+  pdf: { build: ./pdf }
   migrate: { image: shop, depends_on: [db] }
   seed: { image: shop, depends_on: [migrate] }
   db: { image: postgres }

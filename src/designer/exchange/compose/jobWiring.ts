@@ -12,9 +12,11 @@ export function findStoresOfJobs(
   namedBy: (service: ComposeService) => readonly ComposeService[],
 ): ComposeService[] {
   const isOwnJob = (other: ComposeService) => runSameCode(service, other) && reasonToSkip(other, all) === texts.job
-  // A front end often has the same base image as the API that it calls, and as that API's migration.
-  const callsOwnProgram = namedBy(service).some((other) => runSameCode(service, other) && !isOwnJob(other))
-  if (isProxy(service) || callsOwnProgram || [service, ...namedBy(service)].some(holdsData)) return []
+  // A front end often has the same base image as a migration, but leaves the data to the back end that it calls.
+  const isBackEnd = (other: ComposeService) =>
+    !isOwnJob(other) && namedBy(other).some((used) => holdsData(used) || isOwnJob(used))
+  if (isProxy(service) || holdsData(service) || namedBy(service).some((other) => holdsData(other) || isBackEnd(other)))
+    return []
   // The set grows as it is read, since a job can wait for another.
   const waiters = new Set([service])
   for (const { dependencies } of waiters)
