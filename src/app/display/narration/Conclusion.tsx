@@ -91,7 +91,7 @@ function Ending({ violation }: { readonly violation: Headline | undefined }) {
 /**
  * Returns the situation's question if the conclusion in `box` is to show it. At the pause, a phone and an embed ask it in
  * their strip, which later has the status. The lab leaves it in the side panel if it overflows the caption's band.
- * Without that panel, an ending that overflows `isCrowded`.
+ * `isCrowded` is true if it overflows an ending, and has no such panel to go to.
  */
 function useQuestion(box: RefObject<HTMLElement | null>, isAnswer: boolean) {
   const text = useText()

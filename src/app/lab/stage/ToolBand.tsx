@@ -53,7 +53,7 @@ export function ToolBand({ view, views }: Props) {
   const tools = view !== 'spaceTime' && controls
   const isRequestBesideTools = !designRun && width - viewAreaWidth >= TOOLS_AND_REQUEST_PX
   const hasSlot = isLab && width <= NARROW_PX
-  const yieldsToButtons = useIsToolOutlasted() && hasSlot
+  const yieldsToButtons = useIsTurnNewerThanTool() && hasSlot
   return (
     <div ref={band} className={css.band} data-controls="true" data-traffic={designRun !== null}>
       <div className={css.toolRow}>
@@ -82,7 +82,7 @@ export function ToolBand({ view, views }: Props) {
 }
 
 /** True while a conclusion offers “Your turn”, until the user chooses another tool or marks a node. */
-function useIsToolOutlasted(): boolean {
+function useIsTurnNewerThanTool(): boolean {
   const isTurnOffered = useIsTurnOffered()
   const formerTool = useMemo(() => isTurnOffered && useUiStore.getState().tool, [isTurnOffered])
   return useUiStore(({ tool, markedNodes }) => tool === formerTool && markedNodes.length === 0)

@@ -26,7 +26,7 @@ export const situations: readonly SituationSpec<WindowSettings>[] = [
       answeredAtMs: 9440,
       answer: {
         en: 'It counts until its window is purged. Here, an event that was 4 s late still counted, but one that was 6 s late was discarded.',
-        fr: 'Il compte tant que sa fenêtre n’est pas purgée. Ici, un retard de 4 s est accepté, mais pas un de 6 s.',
+        fr: 'Il compte tant que sa fenêtre n’est pas purgée. Ici, il compte avec 4 s de retard, et il est écarté avec 6 s.',
       },
     },
     untilMs: 24_000,
