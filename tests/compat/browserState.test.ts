@@ -11,6 +11,7 @@ import state1_4_0 from './browserState/1.4.0.json' with { type: 'json' }
 import state1_5_0 from './browserState/1.5.0.json' with { type: 'json' }
 import state1_6_0 from './browserState/1.6.0.json' with { type: 'json' }
 import state1_7_0 from './browserState/1.7.0.json' with { type: 'json' }
+import state1_8_0 from './browserState/1.8.0.json' with { type: 'json' }
 import state5a7d3795 from './browserState/5a7d3795.json' with { type: 'json' }
 import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
@@ -54,6 +55,7 @@ test.each([
   ['1.3.0', state5a7d3795, 1],
   ['1.4.0', state1_4_0, 1],
   ['1.5.0', state1_5_0, 2],
+  ['1.8.0', state1_8_0, 1],
 ])('the last session of %s keeps its branches', async (_, state, branchCount) => {
   const session = await parseSession(state.localStorage['faultline.last'], loadPattern)
   expect(session).toMatchObject({ ignored: [], history: { tree: { branches: { length: branchCount } } } })
@@ -245,6 +247,7 @@ const historyEntries = [
   state1_5_0,
   state1_6_0,
   state1_7_0,
+  state1_8_0,
 ]
   .flatMap(({ sessionStorage }) => Object.entries<string>(sessionStorage))
   .filter(([key]) => key.startsWith('faultline.entry.'))
