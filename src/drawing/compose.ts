@@ -167,7 +167,7 @@ function contextOf(scene: Scene, moment: Moment, { isTall, isCompact, isLow, spr
   }
 }
 
-/** A note may be wider than its node, which may be at the very edge of the picture. */
+/** Moves a note back within the picture. A note may be wider than its node, which may be at the very edge of the picture. */
 function keepNoteInside(shape: Shape, width: number): Shape {
   const box = shape.footprint?.box
   if (!box || (box.left >= 0 && box.right <= width) || !shape.key.endsWith('/note')) return shape

@@ -19,7 +19,7 @@ export function findCancelledLines(original: Run, run: Run): Intervention[] {
   )
 }
 
-/** "the story's restart of Server A", or "2 faults of the story". */
+/** Names these lines: "the story's restart of Server A", or "2 faults of the story". */
 export function nameStoryLines(lines: readonly Intervention[], story: Run, pattern: Pattern): LocalizedText {
   const { en, fr } = countLines(lines, pattern)
   return nameOutage(lines, story, pattern) ?? { en: `${en} of the story`, fr: `${fr} de l’histoire` }

@@ -22,7 +22,10 @@ const TEXTS = {
   fr: { faults: 'Pannes\u202f:', actions: 'Actions\u202f:', settings: 'Réglages\u202f:', separator: '\u202f; ' },
 }
 
-/** `status` is that of the instant when the attempt failed, with its mentions resolved. Null if nothing was added. */
+/**
+ * Describes an attempt's faults and their result. `status` is that of the instant when the attempt failed, with its
+ * mentions resolved. Null if nothing was added.
+ */
 export function describeAttempt(
   challenge: Challenge,
   pattern: Pattern,

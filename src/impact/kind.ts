@@ -42,7 +42,7 @@ const SLOW = { ratio: 1.25, margin: 10 * US_PER_MS }
 /** The duration above which something is slower than what took `usual`. */
 export const slowAfter = (usual: number) => usual * SLOW.ratio + SLOW.margin
 
-/** `unsent` counts the requests that clients could not send, because they were down. */
+/** Returns the kind of impact. `unsent` counts the requests that clients could not send, because they were down. */
 export function kindOf(run: Period, healthy: Period, unsent: number): ImpactKind {
   const { status, requests } = run
   const usual = healthy.requests

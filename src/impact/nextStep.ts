@@ -44,8 +44,8 @@ export async function findNextStep(comparer: Comparer, run: Run, t: number): Pro
 }
 
 /**
- * Likewise, but it gives up on a harm that would stay and has no cure. Most of the time goes to `findSafetyStep`, and the page asks about
- * many instants, so it passes a version that remembers its result.
+ * Returns the next step for the page. It gives up on a harm that would stay and has no cure. Most of the time goes to
+ * `findSafetyStep`, and the page asks about many instants, so it passes a version that remembers its result.
  */
 export async function findPageStep(
   comparer: Comparer,

@@ -26,7 +26,7 @@ export const horizonOf = ({ untilMs }: Pattern): number => Math.max(untilMs / 2,
 
 const TRIALS_MAX = 12
 
-/** The repair takes place just after the instant of `difference`. */
+/** Returns the smallest repair that works, made just after the instant of `difference`. */
 export function findRepair(comparer: Comparer, run: Run, difference: Difference): Repair | undefined {
   if (isServing(difference.run.status)) return undefined
   const { pattern, topology } = comparer

@@ -16,7 +16,7 @@ export function labelRepairs(repairs: Repairs, topology: Topology): LocalizedTex
   return { en: capitalize(en), fr: capitalize(fr) }
 }
 
-/** "restart n1 and n2", "heal the network". */
+/** Words each repair: "restart n1 and n2", "heal the network". */
 export function listRepairActions({ faults, stuck = [] }: Repairs, topology: Topology): LocalizedText[] {
   const placeOf = (node: string) => topology.nodes.findIndex(({ id }) => id === node)
   const nodesOf = (nodeOf: (fault: Intervention) => string | undefined) =>

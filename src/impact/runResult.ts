@@ -44,7 +44,10 @@ const COMPARISONS: readonly Comparison[] = [
   compareLatencies,
 ]
 
-/** The most telling comes first. The time spent in trouble would only repeat the others, so it is a last resort. */
+/**
+ * Returns the differences, the most telling first. The time spent in trouble would only repeat the others, so it is a
+ * last resort.
+ */
 export function listDifferences(before: Result, after: Result): Difference[] {
   const differences = COMPARISONS.flatMap((compare) => compare(before, after) ?? [])
   return differences.length > 0 ? differences : [compareTroubledTimes(before, after) ?? []].flat()
@@ -75,7 +78,10 @@ function describeCount(count: number, was: number, [noneEn, ...en]: Forms, [none
   return { en: `${now.en} instead of ${then.en}`, fr: `${now.fr} au lieu ${then.fr}` }
 }
 
-/** Fewer failures are no gain if the requests only wait instead, or are no longer sent. */
+/**
+ * Says whether a count has grown or fallen by more than chance. Fewer failures are no gain if the requests only wait
+ * instead, or are no longer sent.
+ */
 function judgeFailures(was: number, is: number, before: Result, after: Result): Difference['kind'] | undefined {
   if (isMoreThanChance(is, was)) return 'harm'
   const hasMoreSuccesses = after.requests.counts.succeeded > before.requests.counts.succeeded
@@ -144,7 +150,7 @@ function compareLevels({ status: before }: Result, { status: after, t }: Result)
   }
 }
 
-/** Lost work leaves both runs `degraded` for good, although only one of them may be back to normal. */
+/** Compares two runs that lost work leaves `degraded`, if only one of them is back to normal. */
 function compareRecoveries({ status: before }: Result, { status: after, t }: Result): Difference | undefined {
   if (before.level !== 'degraded' || after.level !== 'degraded' || isServing(before) === isServing(after))
     return undefined
@@ -167,7 +173,10 @@ const LATENCIES = [
   ['slowest', { en: 'the highest latency is', fr: 'la latence maximale est de' }],
 ] as const
 
-/** Only the requests that succeed have a latency, so both runs must have about as many. */
+/**
+ * Compares the median latencies, or else the highest. Only the requests that succeed have a latency, so both runs must
+ * have about as many.
+ */
 function compareLatencies(before: Result, after: Result): Difference | undefined {
   if (compareSuccesses(before, after)) return undefined
   for (const [measure, { en, fr }] of LATENCIES) {

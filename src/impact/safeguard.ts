@@ -29,7 +29,7 @@ export interface Safeguard {
 }
 
 /**
- * A safeguard gets the credit for a guaranteed claim if the run violates that claim with the safeguard off, and no longer
+ * Returns a safeguard that saves a guaranteed claim: the run violates that claim with the safeguard off, and no longer
  * does once its faults are removed too.
  */
 export function findSafeguard(run: Run, pattern: Pattern): Safeguard | undefined {

@@ -27,7 +27,10 @@ const REMAINING_SHARE_MAX = 0.25
 
 const PACE = ['requestRate', 'arrivals', 'latency', 'jitter', 'serviceTime']
 
-/** Both runs are judged some time after `t`, since a safeguard can take a while to work. */
+/**
+ * Returns a setting that removes most of the harm. Both runs are judged some time after `t`, since a safeguard can take
+ * a while to work.
+ */
 export function findBetterSetting({ pattern, compare }: Comparer, run: Run, t: number): BetterSetting | undefined {
   const now = compare(run, t)
   if (!now || !isWorse(now.kind, 'unnoticed')) return undefined

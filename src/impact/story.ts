@@ -61,7 +61,7 @@ function describeRequests({ counts, median, slowest }: RequestSummary): Localize
   ])
 }
 
-/** A request that never leaves its node takes no time. */
+/** Returns the latencies in parentheses. A request that never leaves its node takes no time. */
 function describeLatency(median: number, slowest: number): LocalizedText {
   if (slowest === 0) return { en: '', fr: '' }
   const [usual, most] = [formatDuration(median), formatDuration(slowest)]

@@ -70,7 +70,7 @@ function reportStatus(run: Run, pattern: Pattern): StatusReport {
   return { level, says }
 }
 
-/** Without `findStep`, it gives only what happened and why, which is much quicker. */
+/** Returns the `impact` of `why`. Without `findStep`, it gives only what happened and why, which is much quicker. */
 export async function reportImpact(
   run: Run,
   pattern: Pattern,

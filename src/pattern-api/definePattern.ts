@@ -328,7 +328,10 @@ function checkNodes({ card, roles }: Pick<Pattern, 'card' | 'roles'>, topology: 
   )
 }
 
-/** By default, the first node with a client role sends every request. A pattern without such a role has no requests. */
+/**
+ * Returns the default workload, in which the first node with a client role sends every request. A pattern without such
+ * a role has no requests.
+ */
 function defaultRequests({
   card,
   roles,

@@ -167,7 +167,7 @@ export function defineRole<
   return { ...role, show, states } as Role<ContextOf<Machine>>
 }
 
-/** For a role's `possible`: the guard always has this value, so its statechart drops it, with the other branch. */
+/** Returns the entries of a role's `possible` for a guard that always has this value. Its chart drops it, with the other branch. */
 export function decidedGuard(guard: string, holds: boolean): Possibilities {
   return { [guard]: holds, [`not ${guard}`]: !holds }
 }

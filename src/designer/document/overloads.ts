@@ -18,7 +18,7 @@ interface Flow {
   readonly rate: number
 }
 
-/** With a `maxLoad` below 1, it also returns the components that use more than that share of their capacity. */
+/** Returns the components whose load exceeds `maxLoad`, a share of their capacity. */
 export function findOverloads(design: Design, maxLoad = 1): Overload[] {
   const overloads: Overload[] = []
   const served = new Map<string, readonly Flow[]>()
@@ -66,7 +66,7 @@ function sentOver(design: Design, from: string, to: string, served: readonly Flo
   return scale(flows, Math.min(1, allowed / totalOf(flows)))
 }
 
-/** Busy workers take messages in proportion to their speed. */
+/** Returns a worker's share of its queue's messages. Busy workers take messages in proportion to their speed. */
 function shareOfMessages(design: Design, { from, to, route }: Visit): number {
   return capacityOf(design, to, route) / sum(targetsOf(design, from).map((id) => capacityOf(design, id, route)))
 }

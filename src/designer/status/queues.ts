@@ -37,7 +37,10 @@ export function describeDeadLetters(now: Queues): LocalizedText | undefined {
   return count > 0 ? counted(count, en, fr) : undefined
 }
 
-/** `strain` names the loss or the slowness that the workers suffer, if any. */
+/**
+ * Returns the status of a queue that is stalled or long. `strain` names the loss or the slowness that the workers
+ * suffer, if any.
+ */
 export function findBacklog(walk: Walk, strain: LocalizedText | undefined): Status | undefined {
   const queues = queuesOf(walk)
   return (

@@ -52,7 +52,10 @@ interface Preference {
   readonly prefersTall?: boolean
 }
 
-/** `measure` returns the size of the picture for a given fit. */
+/**
+ * Returns the form, spread and scale in which a picture best fills the area. `measure` returns the size of the picture
+ * for a given fit.
+ */
 export function chooseFit(area: Area, measure: (fit: Fit) => Size, preference: Preference = {}): ScaledFit {
   const { prefersWide, prefersTall } = preference
   const scaleOf = (form: Form, spread: number) => {

@@ -99,7 +99,7 @@ function describeShare(count: number, total: number, kind: LocalizedText, outcom
 
 const failuresIn = (ended: readonly Ended[]) => ended.filter((request) => !hasSucceeded(request))
 
-/** It names the kind if only one suffers. */
+/** Describes the failures that exceed the usual share, and names the kind if only one suffers. */
 function findFailures(recent: Recent, groups: readonly Group[], baseline: Baseline, size: number) {
   const [first, ...others] = groups
     .map(({ kind, ended }) => ({ kind, ended: ended.slice(0, size) }))
@@ -137,7 +137,7 @@ function findSlowness(groups: readonly Group[], baseline: Baseline): LocalizedTe
 
 const formatRoughly = (us: number) => formatDuration(Number(us.toPrecision(2)))
 
-/** A request is overdue if it has waited longer than its kind took before the first fault, and than it takes now. */
+/** Counts the requests that have waited longer than their kind took before the first fault, and than it takes now. */
 function countOverdue(recent: Recent, groups: readonly Group[], baseline: Baseline): number {
   const limits = new Map(
     [...baseline].map(([name, { high }]) => {

@@ -8,7 +8,10 @@ import type { NodeSnapshot } from '../../sim/replay/nodeSnapshot.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { toSentence } from '../../text/sentences.ts'
 
-/** `faults` are those in force other than crashes, which the nodes' snapshots give. */
+/**
+ * Returns the ruling that only names the faults. `faults` are those in force other than crashes, which the nodes'
+ * snapshots give.
+ */
 export function fallbackRuling({ nodes }: Present, faults: readonly Intervention[]): Ruling {
   const down = Object.values(nodes).filter(({ status }) => status === 'crashed')
   return { level: null, isFallback: true, says: toSentence(describeFaults(down, faults)) }
@@ -19,7 +22,7 @@ export function describeCrashes(down: readonly NodeSnapshot[]): LocalizedText | 
   return down[0] && describeFault({ kind: 'crash', node: down[0].id, at: 0 })
 }
 
-/** Two clauses fit, unless one is about links, which take many words. */
+/** Names the faults, or counts them. Two clauses fit, unless one is about links, which take many words. */
 function describeFaults(down: readonly NodeSnapshot[], faults: readonly Intervention[]): LocalizedText {
   const count = down.length + faults.length
   if (count === 0) return { en: 'no fault is active', fr: 'aucune panne n’est en cours' }

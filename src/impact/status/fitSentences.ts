@@ -16,7 +16,10 @@ type Fitter = (sentences: readonly [LocalizedText, ...(LocalizedText | undefined
 export const firstSentenceOf = (text: LocalizedText): LocalizedText =>
   inBoth((lang) => text[lang].replace(/(?<=\.) .*/, ''))
 
-/** The first text always stays, or at least its opening sentence, and each of the others if it still fits. */
+/**
+ * Returns a function that joins texts within the word limit. The first text always stays, or at least its opening
+ * sentence, and each of the others if it still fits.
+ */
 export function createFitter(topology: Topology): Fitter {
   const nameOf = sentenceNamer(topology, 'en')
   const counts = new Map<string, number>()

@@ -63,7 +63,10 @@ interface Counted extends Ruling, Judged {
   readonly effect?: LocalizedText | undefined
 }
 
-/** Without `rules`, as for a learner's program, there is never a level. `warning` says why the settings cannot work. */
+/**
+ * Returns the judge of one run. Without `rules`, as for a learner's program, there is never a level. `warning` says why
+ * the settings cannot work.
+ */
 export function createJudge(
   pattern: Pattern,
   topology: Topology,
@@ -117,7 +120,7 @@ export function createJudge(
     return { ...status, kind, says: fitWords([says, toSentence(loss), effect, mechanism, disk]) }
   }
 
-  /** For when the rules are wrong: names the settings' warning, or else the faults, and counts the requests sent since `from`. */
+  /** Replaces a wrong ruling: names the settings' warning, or else the faults, and counts the requests sent since `from`. */
   function overrule(present: Present, moment: Moment, from: number): Counted {
     const cause = warning
       ? { level: null, says: firstSentenceOf(warning) }
@@ -140,7 +143,7 @@ export function createJudge(
     return isUntested ? write(withoutClients(present, clients), present) : undefined
   }
 
-  /** The stop from before the first fault, if the ruling hides it. A fault does not improve a stopped system. */
+  /** Returns the stop that the faults did not cause, if the ruling hides it. A fault does not improve a stopped system. */
   function findEarlierStop(ruling: Ruling, usual: Judged, present: Present, moment: Moment): Judged | undefined {
     const { firstFault, t } = moment
     if (!rules || ruling.level === 'stopped' || !firstFault) return undefined

@@ -16,7 +16,7 @@ const WELL_BEFORE_US = 2 * US_PER_S
 export const strikeAtRandom = ({ drops, fail }: Faults): boolean =>
   drops.some(({ percent }) => percent < 100) || Object.values(fail).some((percent) => percent < 100)
 
-/** For marks that show harm. A few lucky marks prove nothing, so it is never `working`. */
+/** Returns the level of marks that show harm. A few lucky marks prove nothing, so it is never `working`. */
 export function levelOfMarks(ended: readonly Ended[], { t, faults }: Pick<Present, 't' | 'faults'>): Level {
   const latestServed = ended.findIndex(({ mark }) => isServed(mark))
   const hasStopped = latestServed < 0 ? ended.length >= FAILURES_TO_STOP : latestServed >= COUNTED

@@ -72,7 +72,7 @@ export interface Group {
   readonly ended: readonly Ended[]
 }
 
-/** It leaves out the requests that are never counted. */
+/** Groups the requests by kind, without those that are never counted. */
 export function groupByKind(all: readonly Ended[]): Group[] {
   const groups: { kind: LocalizedText; ended: Ended[] }[] = []
   for (const request of all) {

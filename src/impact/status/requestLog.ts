@@ -16,7 +16,7 @@ export type MarkCounts = Record<Mark, number>
 
 export const noMarks = (): MarkCounts => ({ succeeded: 0, partial: 0, failed: 0, unknown: 0, refused: 0, waiting: 0 })
 
-/** The log can be ahead of `t`, so this hides an outcome that is not known yet. */
+/** Returns a request's mark at `t`. The log can be ahead of `t`, so this hides an outcome that is not known yet. */
 export function markAt({ endedAt, marks }: RequestLog, index: number, t: number): Mark {
   return (endedAt[index] as number) <= t ? (marks[index] as Mark) : 'waiting'
 }

@@ -114,7 +114,7 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
   const changeBefore = (t: number) =>
     changes[partitionPoint(changes.length, (index) => (changes[index] as StatusChange).t >= t) - 1]
 
-  /** It leaves out the requests that waited for the system to start. */
+  /** Returns how requests went before the first fault, without those that waited for the system to start. */
   function baselineAt(t: number): Baseline {
     if (t < times.firstFault) return NO_BASELINE
     const started = () => changes.find(({ level, t }) => level === 'working' && t < times.firstFault)?.t ?? 0

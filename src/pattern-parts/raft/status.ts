@@ -105,7 +105,7 @@ export function raftStatus(options: RaftOptions): StatusRules<Folded> {
   }
 }
 
-/** A server's first record, which corruption hits, is its term. */
+/** Says why a damaged disk does no harm. A server's first record, which corruption hits, is its term. */
 function findDiskReason(kind: InterventionKind, node: string, folded: Folded): LocalizedText | undefined {
   if (kind !== 'diskLose' && kind !== 'diskCorrupt') return undefined
   const afterRestart =
@@ -232,7 +232,7 @@ function blocksElections(cluster: Cluster, leader: string): boolean {
   return !others.some(canWin) && findDisruptor(cluster, leader) === undefined
 }
 
-/** Without Pre-Vote or CheckQuorum, a server that misses the heartbeats deposes the leader with its higher terms. */
+/** Returns a server that misses the heartbeats. Without Pre-Vote or CheckQuorum, it deposes the leader with its higher terms. */
 function findDisruptor({ servers, settings, canSend }: Cluster, leader: string): string | undefined {
   if (settings.preVote || settings.checkQuorum || settings.heartbeatInterval === 0) return undefined
   const followers = servers.filter((server) => canSend(leader, server))

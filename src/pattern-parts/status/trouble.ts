@@ -131,7 +131,7 @@ function findOverload(present: Present, route: Route): Trouble | undefined {
   return { ...overload, level: null }
 }
 
-/** The marks show what these do. */
+/** Returns errors, loss, a backlog or slowness, whose effect the marks show. */
 function findMildSymptom(present: Present, route: Route, strain: Strain | undefined): Trouble | undefined {
   const failing = route.stops.find(({ id }) => present.faults.fail[id])?.id
   if (failing) {

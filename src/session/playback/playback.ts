@@ -156,7 +156,7 @@ export function createPlayback(deps: PlaybackDeps): Playback {
     return captionTracker.pace(autoSpeed ? 'auto' : speed, head.startUs, head.stopUs, head.maxSeconds)
   }
 
-  /** A user who has chosen a speed, or a place to stop, is not interrupted. */
+  /** Returns the conclusion at which playback will pause. A user who has chosen a speed, or a place to stop, is not interrupted. */
   function upcomingConclusion(): Presentation | undefined {
     const presentation = captionTracker.presentation()
     const isAutomatic = usePlayback.getState().autoSpeed && head.stopUs === NEVER

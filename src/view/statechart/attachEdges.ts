@@ -71,7 +71,7 @@ export function attachEdges(
   return lines
 }
 
-/** Both arguments are state paths. The root state has the path ''. */
+/** True if the first state contains the second. Both arguments are state paths. The root state has the path ''. */
 export function isAncestor(outer: string, inner: string): boolean {
   return outer === '' || inner.startsWith(`${outer}.`)
 }

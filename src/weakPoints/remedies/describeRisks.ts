@@ -42,7 +42,7 @@ export function describeRisks(before: Design, after: Design): LocalizedText[] {
   ]
 }
 
-/** Fewer workers may only just keep up with the normal traffic. */
+/** Warns of each component whose fewer workers only just keep up with the normal traffic. */
 function describeLostCapacity(before: Design, after: Design): LocalizedText[] {
   const workersIn = (design: Design, id: string) => serverOf(design, id)?.workers ?? 0
   return findOverloads(after, SAFE_LOAD)

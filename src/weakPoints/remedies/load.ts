@@ -31,8 +31,8 @@ function bulkheadSize({ fault, latencies }: Symptom, { from, to }: Connection, w
 }
 
 /**
- * The calls on this connection may hold half of the workers of this many `replicas` of the server. If normal
- * traffic needs more, the server gets as many more workers, so that the other half stays free.
+ * Adds a bulkhead. The calls on this connection may hold half of the workers of this many `replicas` of the server. If
+ * normal traffic needs more, the server gets as many more workers, so that the other half stays free.
  */
 function reserveWorkers(symptom: Symptom, server: Server, connection?: Connection, replicas = 1): Design | undefined {
   if (!connection || connection.bulkhead) return undefined
@@ -71,7 +71,10 @@ export function confineMainClient(symptom: Symptom): Design | undefined {
   return reserveWorkers(symptom, bottleneck, connection, bottleneck.replicas)
 }
 
-/** A request that has waited for half of its caller's timeout would probably be served in vain. */
+/**
+ * Limits the wait in the server's queue. A request that has waited for half of its caller's timeout would probably be
+ * served in vain.
+ */
 export function shed(symptom: Symptom): Design | undefined {
   const { design } = symptom
   const server = overloadedIn(symptom)
@@ -82,7 +85,7 @@ export function shed(symptom: Symptom): Design | undefined {
   })
 }
 
-/** A server that works for callers who have left can stay overloaded for ever. */
+/** Makes the server drop abandoned work. A server that works for callers who have left can stay overloaded for ever. */
 export function cancelAbandoned(symptom: Symptom): Design | undefined {
   const server = overloadedIn(symptom)
   if (server?.kind !== 'service' && server?.kind !== 'database') return undefined
@@ -132,7 +135,10 @@ export function preferIdleReplicas({ design, fault, suspect }: Symptom): Design 
   return fault?.kind === 'slow' ? rebalance(design, suspect, 'round-robin') : undefined
 }
 
-/** Hashing keeps a key on its replica, however hot the key or slow the replica. */
+/**
+ * Switches a load balancer from hashing to least connections. Hashing keeps a key on its replica, however hot the key
+ * or slow the replica.
+ */
 export function stopHashing(symptom: Symptom): Design | undefined {
   const { design, fault, suspect } = symptom
   return rebalance(design, fault?.kind === 'slow' ? suspect : overloadedIn(symptom), 'hash')
@@ -156,7 +162,7 @@ function workersWithinQuota(design: Design, { id, kind, replicas, timeMs }: Serv
   return Math.max(1, Math.floor((quota * Math.max(1, jobMs)) / 1000 / replicas))
 }
 
-/** Workers that catch up faster than a quota allows only have their calls rejected. */
+/** Lowers the workers to what a quota allows. Workers that catch up faster than a quota allows only have their calls rejected. */
 export function fitQuota({ design, objective }: Symptom): Design | undefined {
   if (objective.kind !== 'backlog') return undefined
   const fit = (next: Design, server: Server) =>
@@ -187,7 +193,10 @@ export function addWorkers(symptom: Symptom): Design | undefined {
   return workers > workersWithinQuota(design, server) ? undefined : editComponent(design, server.id, { workers })
 }
 
-/** A shorter timeout sends all of a dead cache's reads to the component behind it, which must then carry them. */
+/**
+ * Shortens a cache's timeout, and adds workers behind it. A shorter timeout sends all of a dead cache's reads to the
+ * component behind it, which must then carry them.
+ */
 export function bypassCache(symptom: Symptom): Design | undefined {
   const { design, suspect } = symptom
   const quick = suspect?.kind === 'cache' && timeOut(symptom)

@@ -8,7 +8,7 @@ import { joinPhrases } from '../../text/sentences.ts'
 import { formatPercent } from '../tableTexts.ts'
 import { withQueueNeeds } from './queueAdvice.ts'
 
-/** Default: the requests of all routes. */
+/** Says how the share of missed requests changes, by default over all routes. */
 export function lossesChange(before: number, after: number, requests?: LocalizedText): LocalizedText {
   const [from, to] = [formatPercent(before), formatPercent(after)]
   return {

@@ -12,7 +12,10 @@ import css from './Situation.module.css'
 /** In characters. On a phone, a longer question needs the room of the request button's title. */
 const LONG_QUESTION = 80
 
-/** With `replacesHint`, it gives way to the hint of a tool that has not been used yet. */
+/**
+ * The situation's question, where no panel or conclusion shows it. With `replacesHint`, it gives way to the hint of a
+ * tool that has not been used yet.
+ */
 export function OpenQuestion({ replacesHint = false }: { readonly replacesHint?: boolean }) {
   const text = useText()
   const question = useSession(suggestionOf)

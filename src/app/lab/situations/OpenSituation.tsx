@@ -51,7 +51,7 @@ export function OpenSituation({ pattern }: { readonly pattern: Pattern }) {
   )
 }
 
-/** It appears once the run has shown it. */
+/** The written answer, once the run has shown it. */
 function Answer({ answer, answeredAtMs }: ShowMe) {
   const isDue = usePlayback(({ playheadUs }) => playheadUs >= answeredAtMs * US_PER_MS)
   return isDue && <Paragraph says={answer} isEmphasised />

@@ -37,7 +37,7 @@ export function StatusWatch({ pattern }: { readonly pattern: Pattern }) {
   )
 }
 
-/** A run has a card once it has a fault, or the user has changed a setting. */
+/** True once the run has a fault, or the user has changed a setting. */
 function useNeedsCard(run: Run | null, hasFault: boolean): boolean {
   const isLab = useScreenHas('panels')
   const answersAuthor = useScreenHas('authorsStatus')

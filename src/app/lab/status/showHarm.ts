@@ -26,13 +26,13 @@ export function showHarm(situation: Situation, pattern: Pattern): void {
   stopAtHarm(situation)
 }
 
-/** Also undoes what the user has tried in the other run. */
+/** Returns to the user's run, and so undoes what they have tried in the other. */
 export function returnToOwnRun(): void {
   const { past, undo } = useSession.getState()
   for (let count = past.length - (useOwnEditCount.getState() ?? past.length); count > 0; count--) undo()
 }
 
-/** The harm's instant is known once the whole run has been simulated. */
+/** Plays up to the harm, whose instant is known once the whole run has been simulated. */
 function stopAtHarm(situation: Situation): void {
   const { run } = useSession.getState()
   const unsubscribe = useSession.subscribe((session) => {
@@ -43,7 +43,7 @@ function stopAtHarm(situation: Situation): void {
   })
 }
 
-/** Undo only brings back the run. This adds its twin, its speed and its playhead. */
+/** Restores the run's twin, speed and playhead when the user returns, since Undo only brings back the run. */
 function restoreOnReturn(): void {
   const { past, comparison, compare } = useSession.getState()
   const { autoSpeed, speed, setSpeed, seek } = usePlayback.getState()

@@ -104,7 +104,7 @@ function twinsOf(box: Box, sketch: Sketch): Box[] {
   )
 }
 
-/** The merged box takes the place of the first. */
+/** Returns the sketch with one box for all the `twins`, in the place of the first. */
 function merge(twins: readonly Box[], name: string, sketch: Sketch, explain: (name: string) => LocalizedText): Sketch {
   const first = twins[0] as Box
   const merged = { ...first, name, replicas: twins.reduce((sum, { replicas = 1 }) => sum + replicas, 0) }

@@ -17,7 +17,7 @@ const WORKER_PROGRAMS =
 const WORKER_COMMAND = new RegExp(`(?<![-\\w.])(?:${WORKER_PROGRAMS.join('|')})\\b`)
 const SCHEDULER_COMMAND = /(?<![-\w.])(?:(?:celery)?beat|rqscheduler|crond?|supercronic|clockwork|schedule:work)\b/
 
-/** A worker may also schedule its own jobs, as in `celery worker --beat`. */
+/** True if it only schedules jobs. A worker may also schedule its own jobs, as in `celery worker --beat`. */
 function isScheduler({ name, command, hasPorts }: ComposeService): boolean {
   if (hasPorts || WORKER_COMMAND.test(command)) return false
   return SCHEDULER_COMMAND.test(command) || namesScheduler(name)
@@ -34,7 +34,10 @@ export function reasonToSkip(service: ComposeService, all: readonly ComposeServi
   return isDeployedAsJob || isAwaited || (!hasPorts && (isJob(name) || runsOnce(service, all))) ? texts.job : undefined
 }
 
-/** `no` is the default, so it marks a job only if another application lacks it, and nothing needs the service. */
+/**
+ * True if `restart: "no"` marks it as a job. `no` is the default, so it marks a job only if another application lacks
+ * it, and nothing needs the service.
+ */
 function runsOnce(service: ComposeService, all: readonly ComposeService[]): boolean {
   if (!service.isNeverRestarted || kindOfService(service) === 'worker') return false
   const others = all.filter((other) => other !== service)
@@ -60,7 +63,10 @@ export function productOf({ image }: ComposeService): Kind | undefined {
   return STORES.includes(product) && (role === 'service' || role === 'worker') ? undefined : product
 }
 
-/** A container is never a client: one that is called `client` or `users` serves a web page or accounts. */
+/**
+ * Returns the kind of component that it becomes. A container is never a client: one that is called `client` or `users`
+ * serves a web page or accounts.
+ */
 export function kindOfService(service: ComposeService): Kind {
   const { name, command } = service
   const product = productOf(service)

@@ -84,7 +84,7 @@ export function readComposeFile(text: string): ComposeFile | { readonly why: Loc
 
 const STRING_OR_COMMENT = /("(?:\\.|[^"\\\n])*"?|'[^'\n]*'?)|(?<![:/])\/(?:\/.*|\*[\s\S]{0,5000}?\*\/)/g
 
-/** YAML would read the comments of a JSON file as parts of its keys. Lines keep their numbers. */
+/** Removes the comments of a JSON file, which YAML would read as parts of its keys. Lines keep their numbers. */
 function withoutJsonComments(code: string): string {
   const bare = code.replace(STRING_OR_COMMENT, (match, string?: string) => string ?? match.replace(/[^\n]/g, ''))
   return bare.trimStart().startsWith('{') ? bare : code
@@ -176,7 +176,7 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
   }
 }
 
-/** Compose has two ways to turn off the health check of an image. */
+/** True if there is a health check, and neither of Compose's two ways turns it off. */
 function isEnabled(healthCheck: unknown): boolean {
   const { disable, test } = fieldsOf(healthCheck)
   return Boolean(healthCheck) && textOf(disable).toLowerCase() !== 'true' && listOf(test)[0] !== 'NONE'

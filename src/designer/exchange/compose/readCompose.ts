@@ -116,7 +116,10 @@ function findUses(from: ComposeService, all: readonly ComposeService[], own: rea
   return { used: others.filter((to) => (stated.includes(to) || addressed.includes(to)) && !whyIgnored(to)), notes }
 }
 
-/** Without a broker, a “worker” can only get its work from those that depend on it. */
+/**
+ * True for a worker in a file that has a broker. Without a broker, a “worker” can only get its work from those that
+ * depend on it.
+ */
 function isQueueWorker(service: ComposeService, all: readonly ComposeService[]): boolean {
   return kindOfService(service) === 'worker' && all.some((other) => BROKERS.includes(kindOfService(other)))
 }

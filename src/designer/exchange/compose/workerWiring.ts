@@ -28,7 +28,7 @@ export function borrowedBy(worker: ComposeService, all: readonly ComposeService[
   return { applications, stores }
 }
 
-/** A queue comes first, and a Redis that is called a cache last. */
+/** Returns the likeliest broker. A queue comes first, and a Redis that is called a cache last. */
 function findBroker(services: readonly ComposeService[]): ComposeService | undefined {
   const redises = services.filter((one) => kindOfService(one) === 'cache' && mayHoldJobs(`${one.name} ${one.image}`))
   return (

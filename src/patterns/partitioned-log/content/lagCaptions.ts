@@ -66,7 +66,7 @@ function consumerLeft(consumer: string, group: string): Caption {
   return { node: consumer, series: 'left', says }
 }
 
-/** The picture gives the lag, which changes too fast for a caption. */
+/** The caption of a group that falls behind. The picture gives the lag, which changes too fast for a caption. */
 function fellBehind(group: string): Caption<State> {
   const says = {
     en: `Group ${groupLetter(group)} falls behind, and its records wait in the log.`,

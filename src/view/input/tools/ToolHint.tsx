@@ -89,7 +89,10 @@ function MarkedNodeActions(props: Props) {
   )
 }
 
-/** Until the user chooses an option, Slow gives each node the one that suits it. None is then shown as chosen. */
+/**
+ * Returns the options that the tool would apply. Until the user chooses an option, Slow gives each node the one that
+ * suits it. None is then shown as chosen.
+ */
 function choicesInUse({ tool, toolset, topology }: Props): ReadonlySet<string> {
   return new Set(topology.nodes.map(({ id }) => choiceOf(tool, toolset, id)))
 }
