@@ -97,7 +97,7 @@ describe('verify', () => {
       /Ada King +status +Submitted for grading - 2 hours late\n.*Ada King +to check .*Download all submissions/,
     )
     expect(out).toMatch(/Cy Young +status +Draft \(not submitted\)\n/)
-    expect(out).toContain('left empty: 3, 5.')
+    expect(out).toContain('Mark rows 3, 5 by hand: doubtful marks are left empty.')
   })
 
   test('fills in the worksheet from the archive, and sends feedback only to rows that have none', async () => {
