@@ -30,8 +30,11 @@ export function describeSaturation({ components, nodes, isRunning }: Now): Local
   }
 }
 
-/** Compares today's traffic with the capacity of the replicas that get requests, in the components that `matter`. */
-export function describeOverload(now: Now, matter: (id: string) => boolean = () => true): LocalizedText | undefined {
+/** Compares today's traffic with the capacity of the replicas that get requests, in the components that are relevant. */
+export function describeOverload(
+  now: Now,
+  isRelevant: (id: string) => boolean = () => true,
+): LocalizedText | undefined {
   const { design, phases } = now
   const servingIn = (component: Component) =>
     nodeIdsOf(component).filter((node) => now.isRunning(node) && getsRequests(phases[node]))
@@ -40,7 +43,7 @@ export function describeOverload(now: Now, matter: (id: string) => boolean = () 
     const { autoscale: _, ...fixed } = { autoscale: undefined, ...component }
     return { ...fixed, replicas: Math.max(1, servingIn(component).length) }
   })
-  const overload = findOverloads({ ...design, components }).find(({ id }) => matter(id))
+  const overload = findOverloads({ ...design, components }).find(({ id }) => isRelevant(id))
   const component = findComponent(design, overload?.id)
   if (!overload || !component) return undefined
   const [node = nodeIdsOf(component)[0], ...others] = servingIn(component)

@@ -6,7 +6,7 @@ import type { Point, Size } from '../geometry/boxes.ts'
 import type { Edge } from './edges.ts'
 import { CORNER_MARGIN } from './levelLayout.ts'
 
-/** The gap between two edges on one side of a box, and their minimum distance from its corners, in px. */
+/** The gap between two edges on one side of a box, in px. */
 const PORT_GAP = 16
 /** How far (px) an edge runs straight beyond a box's row, so that it enters its arrowhead from behind. */
 const STUB = 7

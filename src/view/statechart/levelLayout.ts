@@ -5,6 +5,9 @@ import { Graph, layout } from '@dagrejs/dagre'
 import type { Point, Size } from '../geometry/boxes.ts'
 import { ANY_STATE, BORDER, type EdgeSegment, type Endpoint } from './edges.ts'
 
+/** The minimum distance between a box's corners and the edges that meet it, in px. */
+export const CORNER_MARGIN = 12
+
 export type Side = 'top' | 'bottom'
 
 export interface PlacedSegment {
@@ -187,9 +190,6 @@ function extentOf(nodes: readonly DagreNode[], edgeLayouts: readonly DagreEdgeLa
 function maxYOf({ points }: DagreEdgeLayout): number {
   return Math.max(...points.map(({ y }) => y))
 }
-
-/** The distance from a box's side to the outermost edge that can meet it. */
-export const CORNER_MARGIN = 12
 
 /** Returns the bend of an edge without a label between two rows, which dagre may have put beyond both of its boxes. */
 function keepBetween({ x, y }: Point, boxes: readonly DagreNode[]): Point {
