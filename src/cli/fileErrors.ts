@@ -13,16 +13,17 @@ const PERMISSION_DENIED: LocalizedText = {
   en: 'Permission was denied. Check your access rights.',
   fr: 'L’accès est refusé. Vérifiez vos droits.',
 }
+const MAY_BE_OPEN: LocalizedText = {
+  en: 'It may be open in another program. Close it there first.',
+  fr: 'Il est peut-être ouvert dans un autre programme. Fermez-le d’abord.',
+}
 
 /** Explanations of the error codes of `Io`, for both reading and writing. */
 const CAUSES: Readonly<Record<string, LocalizedText>> = {
   EISDIR: { en: 'It is a folder. Give the path of a file.', fr: 'C’est un dossier. Indiquez le chemin d’un fichier.' },
   EACCES: PERMISSION_DENIED,
   EPERM: PERMISSION_DENIED,
-  EBUSY: {
-    en: 'It is open in another program. Close it there first.',
-    fr: 'Il est ouvert dans un autre programme. Fermez-le d’abord.',
-  },
+  EBUSY: MAY_BE_OPEN,
   EISTTY: {
     en: 'It stands for standard input, but nothing is piped to the command. Pipe a file to it, or give the file’s path.',
     fr: 'Il désigne l’entrée standard, mais rien n’est redirigé vers la commande. Redirigez-y un fichier, ou indiquez son chemin.',
@@ -53,7 +54,9 @@ export function outputFailed(error: unknown): LocalizedText {
 
 function describeError(error: unknown, ifMissing: LocalizedText): LocalizedText {
   const code = errorCodeOf(error)
-  const cause = code === 'ENOENT' ? ifMissing : (CAUSES[code] ?? UNKNOWN_CAUSE)
+  // This is how Windows refuses to replace a file that Excel has open.
+  const isHeld = code === 'EPERM' && (error as NodeJS.ErrnoException).syscall === 'rename'
+  const cause = code === 'ENOENT' ? ifMissing : isHeld ? MAY_BE_OPEN : (CAUSES[code] ?? UNKNOWN_CAUSE)
   return { en: `(${code}). ${cause.en}`, fr: `(${code}). ${cause.fr}` }
 }
 

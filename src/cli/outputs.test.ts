@@ -131,6 +131,26 @@ describe.runIf(process.platform === 'linux')('in a shell', () => {
     expect([out, readAll()]).toEqual(['600\n', { 'real/trace.txt': expect.stringMatching(/^\{/) }])
   })
 
+  test.runIf(process.getuid?.() === 0)('a file and its kept copy keep their owner and group', async () => {
+    const { shell } = createFolder({ ...FILES, 'm.csv': 'edited' })
+    const { out } = await shell(
+      `chown 1234:5678 m.csv; faultline verify subs ${ASSIGNED} --marks m.csv >/dev/null; stat -c '%n %u:%g' m.*`,
+    )
+    expect(out).toBe('m.csv 1234:5678\nm.former-1.csv 1234:5678\n')
+  })
+
+  test('a file that Windows will not replace may be open elsewhere, and gets no copy', async () => {
+    const windows = `import fs from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
+fs.renameSync = () => { throw Object.assign(new Error(), { code: 'EPERM', syscall: 'rename' }) }
+syncBuiltinESMExports()`
+    const files = { ...FILES, 'm.csv': 'edited', 'windows.mjs': windows }
+    const { shell, readAll } = createFolder(files)
+    const result = await shell(`NODE_OPTIONS='--import ./windows.mjs' faultline verify subs ${ASSIGNED} --marks m.csv`)
+    expect(result).toMatchObject({ code: 2, err: expect.stringContaining('may be open in another program') })
+    expect(readAll()).toEqual(files)
+  })
+
   test('pipes and devices are written to, and a redirection is not replaced', async () => {
     const { shell, readAll } = createFolder({ ...FILES, log: 'before\n' })
     const outputs = '--csv /dev/null --marks /dev/stdout --moodle >(cat >piped) >>log; wait $!'

@@ -22,18 +22,37 @@ export async function replaceFile(path: string, chunks: Chunks, keepsFormer: boo
   const former = fs.statSync(target, { throwIfNoEntry: false })
   const draft = join(dirname(target), `.faultline-${randomUUID()}.tmp`)
   const removeDraft = removeOnExit(draft)
+  let copy: string | null = null
   try {
     const fd = fs.openSync(draft, 'wx', former?.mode)
+    if (former) keepOwner(draft, former)
     // Marks that only their owner could read must stay so, and a shared file must not be narrowed by the umask.
     if (former && fs.fstatSync(fd).mode !== former.mode) fs.fchmodSync(fd, former.mode)
     await pipeline(chunks, fs.createWriteStream(draft, { fd, flush: true }))
     const isKept = keepsFormer && former?.size && !fs.readFileSync(target).equals(fs.readFileSync(draft))
-    const copy = isKept ? keepCopy(target) : null
+    copy = isKept ? keepCopy(target) : null
+    if (copy && former) keepOwner(copy, former)
     fs.renameSync(draft, target)
     return copy
+  } catch (error) {
+    // The former file is still in its place.
+    if (copy) fs.rmSync(copy, { force: true })
+    throw error
   } finally {
     removeDraft()
   }
+}
+
+/** Only root can give a file away, but its owner can choose among their own groups. */
+function keepOwner(path: string, { uid, gid }: fs.Stats): void {
+  const UNCHANGED = -1
+  for (const owner of [uid, UNCHANGED])
+    try {
+      fs.lchownSync(path, owner, gid)
+      return
+    } catch {
+      // The file is worth writing even if it becomes ours.
+    }
 }
 
 /** Copies `marks.csv` to `marks.former-1.csv`, or to the next such name that is free. */
