@@ -9,7 +9,9 @@
 import { csvFormatRows } from 'd3-dsv'
 import { BYTE_ORDER_MARK, withoutControlCharacters, withoutFormulas } from '../runs/files/csvLine.ts'
 import { breakEmoticons } from '../text/moodleEmoticons.ts'
+import { toUploadDate } from './moodleDate.ts'
 import type { MoodleGrade } from './moodleGrade.ts'
+import { parsePoints } from './points.ts'
 import { indexOfHeading, isFeedbackColumn, type Worksheet } from './reading/worksheet.ts'
 import * as texts from './texts.ts'
 
@@ -35,7 +37,7 @@ export function hasFeedback({ rows, feedbackIndex }: Worksheet, row: number): bo
   return (rows.find((candidate) => candidate.row === row)?.cells[feedbackIndex] ?? '') !== ''
 }
 
-/** The worksheet with its grades filled in, and without its feedback. */
+/** The worksheet with its grades filled in, and without its feedback. A grade that is not to change has an empty cell. */
 export function gradesUpload(worksheet: Worksheet, outcomes: readonly RowOutcome[]): Upload {
   const rows = fillRows(worksheet, outcomes)
   const count = rows.filter(({ grade }) => grade !== null).length
@@ -46,6 +48,10 @@ export function gradesUpload(worksheet: Worksheet, outcomes: readonly RowOutcome
   const kept = conflictsWhere(({ isKept }) => isKept)
   const resubmitted = conflictsWhere(({ isResubmitted }) => isResubmitted)
   const replaced = conflictsWhere(({ isKept, isResubmitted }) => !isKept && !isResubmitted)
+  const withFormerFeedback = rows.filter(
+    ({ row, cells, grade }) =>
+      grade !== null && grade !== parsePoints(cells[worksheet.gradeIndex] ?? '') && hasFeedback(worksheet, row),
+  )
   return {
     count,
     summary: [
@@ -53,6 +59,7 @@ export function gradesUpload(worksheet: Worksheet, outcomes: readonly RowOutcome
       ...(kept.length > 0 ? [texts.gradesKept(kept)] : []),
       ...(resubmitted.length > 0 ? [texts.gradesReplaced(resubmitted, true)] : []),
       ...(replaced.length > 0 ? [texts.gradesReplaced(replaced, false)] : []),
+      ...(withFormerFeedback.length > 0 ? [texts.feedbackStays(withFormerFeedback.map(({ name }) => name))] : []),
     ],
     toCsv: () => formatUpload(worksheet, rows, false),
   }
@@ -95,15 +102,16 @@ function formatUpload(worksheet: Worksheet, rows: readonly FilledRow[], withFeed
   const columns = worksheet.columns.filter(
     (column) => !isFeedbackColumn(column) || (withFeedback && column.index === feedbackIndex),
   )
-  const matched = [indexOfHeading(worksheet.columns, 'id'), indexOfHeading(worksheet.columns, 'modified')]
+  const [idIndex, dateIndex] = [indexOfHeading(worksheet.columns, 'id'), indexOfHeading(worksheet.columns, 'modified')]
 
   function formatCell({ cells, grade, feedback }: FilledRow, index: number): string {
     // Moodle's `unformat_float` accepts a decimal point in every language, but a comma only in some.
-    if (index === gradeIndex && grade !== null) return String(grade)
+    if (index === gradeIndex) return String(grade ?? '')
     if (index === feedbackIndex) return toHtml(feedback)
     const cell = cells[index]?.trim() ?? ''
+    if (index === dateIndex) return withoutControlCharacters(toUploadDate(cell))
     // A lone dash stands for no date.
-    return matched.includes(index) || /^-?[\d.,]*$/.test(cell) ? withoutControlCharacters(cell) : withoutFormulas(cell)
+    return index === idIndex || /^-?[\d.,]*$/.test(cell) ? withoutControlCharacters(cell) : withoutFormulas(cell)
   }
 
   const table = [

@@ -501,8 +501,8 @@ export const noPoints: LocalizedText = {
 
 export function worksheetSummary(graded: number, skipped: number): LocalizedText {
   return {
-    en: `Grades filled in: ${graded}. Rows left unchanged, because they have no link or need marking by hand: ${skipped}.`,
-    fr: `Notes remplies : ${graded}. Lignes inchangées, car sans lien ou à corriger à la main : ${skipped}.`,
+    en: `Grades filled in: ${graded}. Rows without a grade to upload: ${skipped}.`,
+    fr: `Notes remplies : ${graded}. Lignes sans note à déposer : ${skipped}.`,
   }
 }
 
@@ -544,6 +544,14 @@ export function gradesReplaced(conflicts: readonly GradeConflict[], isResubmitte
         en: `These students’ grades in Moodle are replaced, as you asked: ${en}.`,
         fr: `À votre demande, la note de ces étudiants dans Moodle est remplacée : ${fr}.`,
       }
+}
+
+export function feedbackStays(names: readonly string[]): LocalizedText {
+  const list = names.join(', ')
+  return {
+    en: `These students get a new grade, but keep the feedback that they have in Moodle: ${list}. Check there that it still applies.`,
+    fr: `Ces étudiants reçoivent une nouvelle note, mais gardent le feedback qu’ils ont dans Moodle : ${list}. Vérifiez qu’il reste valable.`,
+  }
 }
 
 export function feedbackSummary(count: number, keptNames: readonly string[]): LocalizedText {

@@ -15,6 +15,7 @@ const FRENCH =
   'Identifiant,Nom complet,Adresse de courriel,Statut,Note,Note maximale,La note peut être modifiée,Dernière modification (travail remis),Texte en ligne,Dernière modification (note),Feedback par commentaires'
 const GRADE = 4
 const TEXT = 8
+const DATE = 9
 
 function worksheet(headings: string, maximum: string, answers: readonly (readonly [text: string, grade?: string])[]) {
   const rows = answers.map(([text, grade = ''], index) => {
@@ -38,8 +39,8 @@ const ANSWERS = [
   ['', '3.00'],
   [`${TENTH_TERM} ${TWO_LEADERS.replace('challenge', 'engine=4&challenge').slice(0, -4)}`],
 ] as const
-/** The last two rows, without a link and with a truncated one, keep their grades. */
-const GRADES = ['20', '13.33', '0', '3.00', '']
+/** Moodle skips the empty cells of the last two rows, without a link and with a truncated one. */
+const GRADES = ['20', '13.33', '0', '', '']
 
 const english = worksheet(ENGLISH, '20.00', ANSWERS)
 const french = worksheet(FRENCH, '20,00', ANSWERS)
@@ -58,17 +59,17 @@ test.each([
   expect(rows).toEqual(
     original.map((cells, index) => cells.with(GRADE, GRADES[index - 1] ?? cells[GRADE] ?? '').slice(0, -1)),
   )
-  expect(err).toMatch(/filled in: 3\..* by hand: 2\.\n.*as you asked: Zoé 2 \(5.00 in Moodle, 13.33 here\)\./)
+  expect(err).toMatch(/filled in: 3\..* to upload: 2\.\n.*as you asked: Zoé 2 \(5.00 in Moodle, 13.33 here\)\./)
 })
 
 test.each([
   [
     'Submitted for grading - Graded',
     '15.00',
-    '15.00',
+    '',
     /keep the grade .*: Zoé 1 \(15.00 in Moodle, 10 here\).*“--replace-grades”/,
   ],
-  ['Submitted for grading - Graded', '0.00', '0.00', /keep the grade/],
+  ['Submitted for grading - Graded', '0.00', '', /keep the grade/],
   ['Remis pour évaluation - Noté', '10,00', '10', /filled in: 1\..*\nRows with new feedback: 1/],
   [
     'Submitted for grading - Graded - resubmitted',
@@ -78,7 +79,7 @@ test.each([
   ],
   ['Submitted for grading - Graded - follow up submission received', '15.00', '10', /submitted again/],
   ['Remis pour évaluation - Évalué - travail supplémentaire reçu', '15,00', '10', /submitted again/],
-])('with the status “%s”, the grade %s becomes %s', async (status, earlier, grade, message) => {
+])('with the status “%s”, the grade %s is uploaded as “%s”', async (status, earlier, grade, message) => {
   const [headings = [], row = []] = worksheet(ENGLISH, '20.00', [[TWO_LEADERS, earlier]])
   const file = csvFormatRows([headings, row.with(3, status).with(-1, '')])
   const { rows, written, err } = await fill(file, `${ASSIGNMENT} --feedback why.csv`)
@@ -89,7 +90,38 @@ test.each([
     csvParseRows(written['why.csv'] ?? '')
       .slice(1)
       .map((cells) => cells[GRADE]),
-  ).toEqual(grade === earlier ? [] : [grade])
+  ).toEqual(grade === '' ? [] : [grade])
+})
+
+test.each([
+  ['lundi 4 janvier 2027, 10:00', '2027-01-04 10:00'],
+  ['mardi 17 août 2027, 09 h 05', '2027-08-17 09:05'],
+  ['Wednesday, 1 December 2027, 12:30\u202fAM', '2027-12-01 00:30'],
+  ['Monday, February 1, 2027, 3:07 PM', '2027-02-01 15:07'],
+  ['Monday, 1 February 2027, 12:07 PM', '2027-02-01 12:07'],
+  ['04/01/2027 10:00', '04/01/2027 10:00'],
+  ['Montag, 4. Januar 2027, 10:00', 'Montag, 4. Januar 2027, 10:00'],
+])('both uploads write the grade’s date “%s” as “%s”', async (date, uploaded) => {
+  const [headings = [], row = []] = worksheet(FRENCH, '20,00', [[TWO_LEADERS]])
+  const file = csvFormatRows([headings, row.with(DATE, date).with(-1, '')])
+  const { rows, written } = await fill(file, `${ASSIGNMENT} --feedback why.csv`)
+  expect([rows[1]?.[DATE], csvParseRows(written['why.csv'] ?? '')[1]?.[DATE]]).toEqual([uploaded, uploaded])
+})
+
+test('the students whose grade changes under their former feedback are named', async () => {
+  const both = `${TWO_LEADERS} ${TENTH_TERM}`
+  const rows = worksheet(ENGLISH, '20.00', [[both, '0.00'], [both, '20.00'], [both], [both, '0.00'], ['', '0.00']])
+  const file = csvFormatRows(rows.map((cells, index) => (index === 4 ? cells.with(-1, '') : cells)))
+  expect((await fill(file)).err).toContain('keep the feedback that they have in Moodle: Zoé 1, Zoé 3.')
+})
+
+test.each([
+  ["Remis pour évaluation - En cours d'évaluation -  - ", '10'],
+  ["Brouillon (non remis) - En cours d'évaluation", ''],
+  ['En cours', ''],
+])('with the status « %s », the grade is “%s”', async (status, grade) => {
+  const [headings = [], row = []] = worksheet(FRENCH, '20,00', [[TWO_LEADERS]])
+  expect((await fill(csvFormatRows([headings, row.with(3, status)]), ASSIGNMENT)).rows[1]?.[GRADE]).toBe(grade)
 })
 
 test('restores the headings that Moodle looks for, and takes the maximum grade from the rows that have one', async () => {

@@ -35,7 +35,8 @@ interface RowStatus {
 
 export function readStatus(cells: Row, allColumns: readonly Column[]): RowStatus {
   const status = statusOf(cells, allColumns)
-  const isDraft = NOT_SUBMITTED.test(normalize(status))
+  // The submission's own state comes first. A later part can be a marking workflow's, such as « En cours d'évaluation ».
+  const isDraft = NOT_SUBMITTED.test(normalize(status.split(' - ', 1).join()))
   return {
     submissionStatus: isDraft || LATE.test(normalize(status)) ? status : '',
     doubts: isDraft ? [{ when: 'always', why: texts.notSubmitted }] : [],
