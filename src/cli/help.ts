@@ -89,7 +89,8 @@ verify <links.txt | table.csv | workbook.xlsx | submissions.zip | folder> [works
     --name COLUMN              Column that holds the names (repeatable)
     --link COLUMN              Column that holds the links (repeatable)
     --sheet NAME               Sheet of the workbook to read
-    --no-attachments           With Moodle’s worksheet alone, give 0 for a missing answer
+    --missing-as-zero          Give 0 for a missing answer, instead of leaving its mark empty
+    --no-attachments           With Moodle’s worksheet alone, say that no file was attached (implies --missing-as-zero)
     --points ID=N              Points for an assigned challenge or exercise (default 1; repeatable)
     --csv FILE                 Write the full results to a CSV file
     --marks FILE               Write only the names and their points to a CSV file
@@ -176,7 +177,8 @@ verify <liens.txt | tableau.csv | classeur.xlsx | travaux.zip | dossier> [formul
     --name COLONNE             Colonne des noms (répétable)
     --link COLONNE             Colonne des liens (répétable)
     --sheet NOM                Feuille du classeur à lire
-    --no-attachments           Avec le seul formulaire de Moodle, mettre 0 aux réponses manquantes
+    --missing-as-zero          Compter 0 pour une réponse manquante, au lieu de laisser sa note vide
+    --no-attachments           Avec le seul formulaire de Moodle, exclure tout fichier joint (active --missing-as-zero)
     --points ID=N              Points d’un défi ou d’un exercice du devoir (1 par défaut, répétable)
     --csv FICHIER              Écrire les résultats complets dans un fichier CSV
     --marks FICHIER            N’écrire que les noms et leurs points dans un fichier CSV

@@ -1,8 +1,7 @@
 // What the teacher enters for a student. Each entry remembers what it was based on, so that it can follow a change of
 // weights, and never applies unnoticed to an answer that the teacher has not seen.
-import { JsonHash } from '../sim/jsonHash.ts'
-import { isJudged, itemsOf } from './linkResult.ts'
-import { EXPLANATION, type Points } from './points.ts'
+import { COMMENT, hashAnswer, listUnread } from './hashAnswer.ts'
+import type { Points } from './points.ts'
 import type { Student } from './student.ts'
 
 /** The state of things when an entry was made. */
@@ -25,18 +24,12 @@ export interface Adjustment {
   readonly replacedGrade?: string
 }
 
-/** The adjustments of a class, each under one of its student's `keys`. */
+/** The adjustments of a class, each under one of its row's `keys`. See `studentAdjustment.ts` for a student's. */
 export type Adjustments = Readonly<Record<string, Adjustment>>
 
 export type Entries = Partial<Pick<Adjustment, 'points' | 'comment'>>
 
 export const NO_ADJUSTMENT: Adjustment = { points: {}, comment: '' }
-
-export const COMMENT = 'comment'
-
-export function adjustmentOf({ keys }: Pick<Student, 'keys'>, adjustments: Adjustments): Adjustment {
-  return keys.map((key) => adjustments[key]).find(Boolean) ?? NO_ADJUSTMENT
-}
 
 /** Merges new entries into an adjustment, and bases them on the present answer and weights. */
 export function enter(previous: Adjustment, entries: Entries, student: Student, points: Points): Adjustment {
@@ -83,19 +76,4 @@ function hasChanged(student: Student, id: string, basis: Basis): boolean {
   // Only the date can tell that a file which we do not read was replaced by another of the same name.
   const isResubmitted = submittedAt !== '' && basis.submittedAt !== '' && submittedAt !== basis.submittedAt
   return hashAnswer(student, id) !== basis.answer || (isResubmitted && listUnread(student).length > 0)
-}
-
-function hashAnswer(student: Student, id: string): string {
-  const links = student.links
-    .filter((link) => id === COMMENT || itemsOf(link).includes(id) || (id !== EXPLANATION && !isJudged(link)))
-    .map(({ answer, link, status }) => answer?.program ?? link ?? status)
-  // Moodle's two downloads space and punctuate the same text differently.
-  const words = id === EXPLANATION || id === COMMENT ? student.explanation.replace(/[^\p{L}\p{N}]/gu, '') : ''
-  const hash = new JsonHash()
-  hash.addValue([links.toSorted(), words, listUnread(student)])
-  return hash.digest()
-}
-
-function listUnread({ doubts }: Student): string[] {
-  return [...new Set(doubts.filter(({ when, only }) => when === 'unsolved' && !only).map(({ why }) => why.en))].sort()
 }

@@ -1,6 +1,6 @@
 // The reasons for which a submission is left to the teacher, in English and French.
 import type { LocalizedText } from '../text/localizedText.ts'
-import { listRows } from './texts.ts'
+import { type Advice, type ColumnLabel, listColumns, listRows } from './texts.ts'
 
 export const notSubmitted: LocalizedText = {
   en: 'This is a draft, which the student did not submit.',
@@ -49,6 +49,15 @@ export const otherAddress: LocalizedText = {
   fr: 'La réponse contient une adresse qui n’est pas une exécution Faultline. Vérifiez si elle mène au travail manquant.',
 }
 
+export function addressInColumn(column: ColumnLabel): Advice {
+  const { en, fr } = listColumns([column])
+  return {
+    en: `Column ${en} has an address that is not a Faultline run. Check whether it leads to the missing work. If that column holds no answers, choose the columns of the students’ links.`,
+    fr: `La colonne ${fr} contient une adresse qui n’est pas une exécution Faultline. Vérifiez si elle mène au travail manquant. Si cette colonne ne contient pas de réponses, choisissez les colonnes des liens des étudiants.`,
+    choice: 'link',
+  }
+}
+
 export const notInZip: LocalizedText = {
   en: 'The ZIP archive has no folder for this student, so only the worksheet was read. Download both again.',
   fr: 'L’archive ZIP n’a pas de dossier pour cet étudiant, et seul le formulaire a été lu. Téléchargez de nouveau les deux fichiers.',
@@ -62,6 +71,19 @@ export const changedBetweenDownloads: LocalizedText = {
 export const changedAfterMarking: LocalizedText = {
   en: 'The answer changed after you marked it.',
   fr: 'La réponse a changé depuis votre correction.',
+}
+
+/** `entries` are the points as the teacher typed them, each with its row. */
+export function conflictingPoints(
+  title: string,
+  entries: readonly { readonly row: number; readonly points: string }[],
+): LocalizedText {
+  const list = (language: keyof LocalizedText) =>
+    entries.map(({ row, points }) => `${points} (${listRows([row])[language]})`).join(', ')
+  return {
+    en: `You entered different points for “${title}” in this student’s rows: ${list('en')}. Enter the points that count.`,
+    fr: `Vous avez saisi des points différents pour « ${title} » dans les lignes de cet étudiant : ${list('fr')}. Saisissez ceux qui comptent.`,
+  }
 }
 
 export const severalPrograms: LocalizedText = {

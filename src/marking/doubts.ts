@@ -1,13 +1,13 @@
 // Decides when a mark cannot be trusted. A doubtful mark is left empty for the teacher, because a wrong mark that looks
 // right would never be checked.
-import type { LocalizedText } from '../text/localizedText.ts'
-import { isJudged, itemsOf } from './linkResult.ts'
+import { isJudged } from './linkResult.ts'
 import type { Doubt } from './reading/submission.ts'
-import { markOf, type Student } from './student.ts'
+import { hasAttempt, markOf, rowsOf, type Student } from './student.ts'
+import type { Advice } from './texts.ts'
 
 type Work = Pick<Student, 'solved' | 'links' | 'doubts' | 'sameStudent'>
 
-/** Returns the student's mark for an item, from 0 to 1, or null if the teacher must decide. */
+/** Returns the mark of what was found for an item, from 0 to 1, or null if it is doubtful. See also `countedMarkOf`. */
 export function trustedMarkOf(student: Work, item: string): number | null {
   const mark = markOf(student, item)
   return (mayBeSolved(student, item) && mark < 1) || describeDoubts(student, [item]).length > 0 ? null : mark
@@ -31,12 +31,17 @@ export function needsMarkingByHand(student: Work, items: readonly string[]): boo
   return describeDoubts(student, items).length > 0 || items.some((item) => trustedMarkOf(student, item) === null)
 }
 
-/** Returns the student's doubts that affect one of these items. The reason for an unjudged link is with that link. */
-export function describeDoubts(student: Work, items: readonly string[]): LocalizedText[] {
+/**
+ * Returns the student's doubts that affect one of these items or, if there are none, the whole row. The reason for an
+ * unjudged link is with that link.
+ */
+export function describeDoubts(student: Work, items: readonly string[]): Advice[] {
   const hasNoRun = student.links.every(({ link }) => link === null)
+  const unsettled = items.filter((item) => student.sameStudent?.marks[item] === undefined)
   const affecting = student.doubts.filter(({ when, only }) => {
-    const covered = items.filter((item) => !only || item === only || item.startsWith(`${only}/`))
-    return (!only && (when === 'always' || hasNoRun)) || covered.some((item) => isAffected(student, item, when))
+    if (items.length === 0) return !only && (when === 'always' || hasNoRun)
+    const covered = unsettled.filter((item) => !only || item === only || item.startsWith(`${only}/`))
+    return covered.some((item) => isAffected(student, item, when))
   })
   return [...new Map(affecting.map(({ why }) => [why.en, why])).values()]
 }
@@ -51,9 +56,9 @@ function isAffected(student: Work, item: string, when: Doubt['when']): boolean {
     case 'unsolved':
       return markOf(student, item) < 1
     case 'unattempted':
-      return !student.links.some(
-        (link) => itemsOf(link).includes(item) && link.status !== 'foreign' && !link.isUntouched,
-      )
+      return !hasAttempt(student, item)
+    case 'missing':
+      return !rowsOf(student).some((row) => hasAttempt(row, item))
     case 'program-fails':
       return programMarks.length > 0 && markOf(student, item) < 1
     case 'marks-differ':

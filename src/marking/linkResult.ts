@@ -61,6 +61,11 @@ export function isJudged({ status, replayStatus }: LinkResult): boolean {
   return !NOT_JUDGED.includes(status === 'old' ? (replayStatus ?? 'unreadable') : status)
 }
 
+/** The link of an assignment, as it was set, is no attempt at it. */
+export function isAttempt({ status, isUntouched }: LinkResult): boolean {
+  return status !== 'foreign' && !isUntouched
+}
+
 /** Returns the items that a link solves or, failing that, the one that it attempts. */
 export function itemsOf({ solved, answer, design, link }: LinkResult): readonly string[] {
   if (solved.length > 0) return solved

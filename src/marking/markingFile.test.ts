@@ -18,6 +18,7 @@ const SAVED = `{
 const WORK: MarkingWork = {
   assigned: ['saga/step-done-twice'],
   typedPoints: { explanation: '2' },
+  missingAsZero: true,
   adjustments: { 'participant 7': { points: { explanation: '1,5' }, comment: 'Très clair.' } },
   choice: { names: ['B'] },
   source: {
@@ -47,7 +48,7 @@ test('a former version’s table in UTF-16 gains its byte order mark', () => {
 })
 
 test.each([
-  [SAVED.replace(': 1,', ': 4,'), 'newer version'],
+  [SAVED.replace(': 1,', ': 5,'), 'newer version'],
   [SAVED.slice(0, 200), 'damaged or incomplete'],
   [SAVED.replace('"1,5"', '1.5'), 'damaged or incomplete'],
   [SAVED.replace('AOn/', '???'), 'damaged or incomplete'],
@@ -56,10 +57,10 @@ test.each([
   expect(() => readMarkingFile(strToU8(text))).toThrow(message)
 })
 
-test('keeps what the entries were based on, a replaced grade, a damaged file, and that there are no attachments', () => {
+test('keeps what the entries were based on, a replaced grade, a damaged file, and the teacher’s two ticks', () => {
   const bases = { explanation: { maximum: 2, answer: '0123456789abcdef', submittedAt: 'Monday' } }
   const adjustments = { 'participant 7': { points: { explanation: '1' }, comment: '', bases, replacedGrade: '15.00' } }
   const source = { folder: { name: 'class', files: [{ path: 'a.txt', bytes: null, isDamaged: true as const }] } }
-  const work = { ...WORK, source, adjustments, choice: { noAttachments: true } }
+  const work = { ...WORK, source, adjustments, missingAsZero: false, choice: { noAttachments: true } }
   expect(readMarkingFile(strToU8(writeMarkingFile(work)))).toEqual(work)
 })

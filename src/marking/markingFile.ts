@@ -7,10 +7,14 @@ import type { Adjustments } from './adjustment.ts'
 import { InputError } from './inputError.ts'
 import type { FileChoice } from './reading/classFile.ts'
 import type { ClassSource } from './reading/classSource.ts'
+import { isZip } from './reading/unzip.ts'
 import * as texts from './texts.ts'
 
-/** Version 2 added the adjustments' `bases` and the choice `noAttachments`, and 3 `replacedGrade` and `isDamaged`. */
-const FORMAT_VERSION = 3
+/**
+ * Version 2 added the adjustments' `bases` and the choice `noAttachments`, and 3 `replacedGrade` and `isDamaged`. Version 4
+ * added `missingAsZero`, and its bases cover all the rows of a student.
+ */
+const FORMAT_VERSION = 4
 
 export interface MarkingWork {
   readonly source: ClassSource
@@ -19,6 +23,7 @@ export interface MarkingWork {
   readonly assigned: readonly string[] | null
   /** The points as the teacher typed them, by part. */
   readonly typedPoints: Readonly<Record<string, string>>
+  readonly missingAsZero: boolean
   readonly adjustments: Adjustments
 }
 
@@ -28,12 +33,14 @@ export function writeMarkingFile({
   choice,
   assigned,
   typedPoints,
+  missingAsZero,
   adjustments,
 }: MarkingWork): string {
   const file = {
     faultlineMarking: FORMAT_VERSION,
     assigned,
     points: typedPoints,
+    missingAsZero,
     adjustments,
     choice,
     table: table && { name: table.name, base64: toBase64(table.bytes) },
@@ -66,9 +73,12 @@ const markingFile = z
     faultlineMarking: z.int().min(1),
     assigned: z.array(z.string()).nullable(),
     points: z.record(z.string(), z.string()),
+    // Up to version 3, a missing answer always counted as 0.
+    missingAsZero: z.boolean().default(true),
     adjustments: z.record(z.string(), adjustment),
     choice: z.object({
       sheet: z.string().exactOptional(),
+      fullestSheet: z.literal(true).exactOptional(),
       names: z.array(z.string()).exactOptional(),
       links: z.array(z.string()).exactOptional(),
       noAttachments: z.boolean().exactOptional(),
@@ -92,11 +102,13 @@ export function readMarkingFile(bytes: Uint8Array): MarkingWork {
   try {
     const file = JSON.parse(decoded.text)
     if (file.faultlineMarking > FORMAT_VERSION) throw new InputError(texts.newerMarkingFile)
-    const { faultlineMarking, assigned, points, adjustments, choice, ...source } = markingFile.parse(file)
+    const { faultlineMarking, assigned, points, missingAsZero, adjustments, choice, ...source } =
+      markingFile.parse(file)
     if (faultlineMarking < 3)
       for (const saved of [source.table, ...(source.folder?.files ?? [])])
         if (saved?.bytes) saved.bytes = withByteOrderMark(saved.bytes)
-    return { source, choice, assigned, typedPoints: points, adjustments }
+    if (faultlineMarking < 4 && source.table && isZip(source.table.bytes)) choice.fullestSheet = true
+    return { source, choice, assigned, typedPoints: points, missingAsZero, adjustments }
   } catch (error) {
     throw error instanceof InputError ? error : new InputError(texts.damagedMarkingFile)
   }

@@ -4,7 +4,8 @@ import type { Runner } from '../runs/workers/workerPool.ts'
 import { ENGINE } from '../sim/run.ts'
 import { type GradingOptions, gradeAll } from './gradeAll.ts'
 import { itemsOf, type LinkResult, resultWithoutRun, withGrade } from './linkResult.ts'
-import { groupRows, reconcile } from './otherRows.ts'
+import { reconcile } from './otherRows.ts'
+import { findPeople } from './people.ts'
 import type { Submission, SubmittedLink } from './reading/submission.ts'
 import { personOf, type Student } from './student.ts'
 import * as texts from './texts.ts'
@@ -61,29 +62,33 @@ export async function markClass(submissions: readonly Submission[], options: Mar
   const { assigned, kept = [] } = options
   const keptRows = new Set(kept.map(({ row }) => row))
   const studentsByRow = new Map(kept.map((student) => [student.row, student]))
-  let groups = groupRows(submissions)
-    .filter((group) => !group.every(({ row }) => keptRows.has(row)))
-    .map((group) => group.map((submission) => ({ submission, jobs: jobsOf(submission, assigned) })))
-  const rows = groups.flat()
+  const rowsByNumber = new Map(
+    submissions.map((submission) => [submission.row, { submission, jobs: jobsOf(submission, assigned) }]),
+  )
+  let groups = findPeople(submissions)
+    .filter((people) => !people.flat().every(({ row }) => keptRows.has(row)))
+    .map((people) => ({
+      people,
+      rows: people.flatMap((person) =>
+        person.flatMap(({ row }) => rowsByNumber.get(row) ?? []).map((row) => ({ ...row, person })),
+      ),
+    }))
+  const rows = groups.flatMap((group) => group.rows)
   const results = new Map<Job, LinkResult>()
   /** The jobs whose result is missing or may still change. */
   const open = new Set(rows.flatMap(({ jobs }) => jobs))
-  const owners = new Map(
-    rows.flatMap(({ submission, jobs }) => jobs.map((job) => [job, submission.id.toLowerCase() || submission.row])),
-  )
+  const owners = new Map(rows.flatMap(({ person, jobs }) => jobs.map((job) => [job, person])))
   const attempts = new Map<string, Set<unknown>>()
 
   /** A group's rows become students once, when all their results are final. */
   function listFinished(): Student[] {
-    const isOpen = (group: typeof rows) => group.some(({ jobs }) => jobs.some((job) => open.has(job)))
+    const isOpen = (group: (typeof groups)[number]) => group.rows.some(({ jobs }) => jobs.some((job) => open.has(job)))
     for (const group of groups.filter((other) => !isOpen(other))) {
-      const students = group.map(({ submission, jobs }) =>
-        toStudent(
-          submission,
-          jobs.flatMap((job) => withFileName(results.get(job), job.link)),
-        ),
-      )
-      for (const student of reconcile(students, assigned)) studentsByRow.set(student.row, student)
+      const students = group.rows.map(({ submission, jobs }) => {
+        const links = jobs.flatMap((job) => withFileName(results.get(job), job.link))
+        return toStudent(submission, links, assigned !== null)
+      })
+      for (const student of reconcile(group.people, students, assigned)) studentsByRow.set(student.row, student)
     }
     groups = groups.filter(isOpen)
     return submissions.flatMap(({ row }) => studentsByRow.get(row) ?? [])
@@ -92,7 +97,10 @@ export async function markClass(submissions: readonly Submission[], options: Mar
   function record(job: Job, result: LinkResult, isFinal = true): void {
     results.set(job, result)
     if (isFinal) open.delete(job)
-    for (const item of itemsOf(result)) attempts.set(item, (attempts.get(item) ?? new Set()).add(owners.get(job)))
+    for (const item of itemsOf(result)) {
+      const people = attempts.get(item) ?? new Set()
+      attempts.set(item, result.isUntouched ? people : people.add(owners.get(job)))
+    }
     options.onRows?.(listFinished(), new Map([...attempts].map(([item, { size }]) => [item, size])))
   }
 
@@ -166,17 +174,21 @@ function markedItems(students: readonly Student[]): string[] {
   )
 }
 
-function toStudent(submission: Submission, results: readonly LinkResult[]): Student {
-  const { row, name, id, otherIds, explanation, submissionStatus, submittedAt, files, keys, doubts } = submission
-  const links = results.length > 0 ? results.map(({ doubt: _, ...result }) => result) : [explainMissingLink(submission)]
+/** No answer can be missing unless something was assigned. */
+function toStudent(submission: Submission, results: readonly LinkResult[], isAssigned: boolean): Student {
+  const { row, name, id, otherIds, explanation, written, otherCells, submissionStatus, submittedAt, files, keys } =
+    submission
+  const doubts = submission.doubts.filter(({ when }) => isAssigned || when !== 'missing')
   return {
     row,
     name,
     id,
     solved: solvedBy(results),
-    links,
+    links: results.length > 0 ? results.map(({ doubt: _, ...result }) => result) : [explainMissingLink(submission)],
     otherIds,
     explanation,
+    written,
+    otherCells,
     submissionStatus,
     ...(submittedAt && { submittedAt }),
     files,

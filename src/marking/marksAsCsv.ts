@@ -1,14 +1,23 @@
 import { BYTE_ORDER_MARK, formatCsvLine } from '../runs/files/csvLine.ts'
 import type { Language } from '../text/localizedText.ts'
-import { type Adjustments, adjustmentOf } from './adjustment.ts'
-import { describeDoubts, trustedMarkOf } from './doubts.ts'
-import { changedAfterMarking } from './doubtTexts.ts'
+import type { Adjustments } from './adjustment.ts'
+import { describeDoubts } from './doubts.ts'
+import { changedAfterMarking, conflictingPoints } from './doubtTexts.ts'
 import { explainGrade } from './explainGrade.ts'
 import type { Marks } from './marks.ts'
+import { countedMarkOf, isMissing } from './missing.ts'
 import { EXPLANATION, type Points, toHundredths, totalPoints } from './points.ts'
 import { type Score, scoreOf } from './score.ts'
 import { personOf, type Student } from './student.ts'
-import { CSV_STATUSES, HEADINGS, pointsOutOf, sameStudentIn } from './texts.ts'
+import { adjustmentOf } from './studentAdjustment.ts'
+import { CSV_STATUSES, HEADINGS, noAttemptAt, pointsOutOf, sameStudentIn } from './texts.ts'
+
+/** What the teacher decided for the whole class. */
+export interface Decisions {
+  readonly missingAsZero: boolean
+  readonly points?: Points | undefined
+  readonly adjustments?: Adjustments
+}
 
 /**
  * Formats the marks as CSV: one row per submission, in input order, with a mark from 0 to 1 for each challenge or
@@ -17,8 +26,7 @@ import { CSV_STATUSES, HEADINGS, pointsOutOf, sameStudentIn } from './texts.ts'
 export function marksAsCsv(
   { challenges, students, identical }: Marks,
   language: Language,
-  points?: Points,
-  adjustments?: Adjustments,
+  { missingAsZero, points, adjustments }: Decisions,
   site = '',
 ): string {
   const headings = (...keys: (keyof typeof HEADINGS)[]) => keys.map((key) => HEADINGS[key][language])
@@ -32,14 +40,18 @@ export function marksAsCsv(
   ]
   const body = students.map((student) => {
     const { row, name, id, otherIds, explanation, solved, links, submissionStatus } = student
-    const score = points && scoreOf(student, points, adjustments && adjustmentOf(student, adjustments))
+    const adjustment = adjustments && adjustmentOf(student, adjustments)
+    const score = points && scoreOf(student, points, missingAsZero, adjustment)
+    const marks = challenges.map((item) => finalMarkOf(student, item, score, missingAsZero))
+    const missing = challenges.filter((item, index) => marks[index] === null && isMissing(student, item))
+    const conflicts = Object.entries(adjustment?.conflicts ?? {}).map(([id, entries]) => conflictingPoints(id, entries))
     const explanationPoints = score?.parts.find((part) => part.id === EXPLANATION)?.earned ?? null
     return [
       row,
       name,
       id,
       solved.length,
-      ...challenges.map((item) => round(finalMarkOf(student, item, score))),
+      ...marks.map(round),
       links.map(({ status }) => CSV_STATUSES[status][language]).join(', '),
       // The numbers of the student's groups of identical solutions. Without the #, a spreadsheet would read "1 2" as a
       // number or a date.
@@ -50,6 +62,7 @@ export function marksAsCsv(
           ...(file && why ? [`[${file}]`] : []),
           ...[why, why && attempt, ...explainGrade(grade)].flatMap((text) => text?.[language] ?? []),
         ]),
+        ...(missing.length > 0 ? [noAttemptAt(missing)[language]] : []),
       ]),
       links.flatMap(({ link }) => (link ? site + link : [])).join(' '),
       otherIds.join(', '),
@@ -57,7 +70,7 @@ export function marksAsCsv(
       ...(score ? [round(score.earned)] : []),
       submissionStatus,
       toOneLine(
-        [...describeDoubts(student, challenges), ...(score?.isOutdated ? [changedAfterMarking] : [])].map(
+        [...describeDoubts(student, challenges), ...conflicts, ...(score?.isOutdated ? [changedAfterMarking] : [])].map(
           (why) => why[language],
         ),
       ),
@@ -71,13 +84,12 @@ export function marksAsCsv(
 export function namesAndMarksAsCsv(
   students: readonly Student[],
   language: Language,
-  points: Points,
-  adjustments: Adjustments = {},
+  { missingAsZero, points, adjustments = {} }: Decisions & { readonly points: Points },
 ): string {
   const headingRow = [HEADINGS.name[language], pointsOutOf(toHundredths(totalPoints(points)))[language]]
   const body = students.map((student) => [
     distinctName(student, students, language),
-    round(scoreOf(student, points, adjustmentOf(student, adjustments)).earned),
+    round(scoreOf(student, points, missingAsZero, adjustmentOf(student, adjustments)).earned),
   ])
   return toCsv([headingRow, ...body], language)
 }
@@ -95,10 +107,10 @@ function toCsv(rows: readonly (readonly (string | number | null)[])[], language:
   return BYTE_ORDER_MARK + rows.map((fields) => formatCsvLine(fields, language)).join('')
 }
 
-function finalMarkOf(student: Student, item: string, score: Score | undefined): number | null {
+function finalMarkOf(student: Student, item: string, score: Score | undefined, missingAsZero: boolean): number | null {
   const part = score?.parts.find(({ id }) => id === item)
-  if (!part?.isAdjusted || part.maximum === 0) return trustedMarkOf(student, item)
-  return part.earned === null ? null : part.earned / part.maximum
+  if (part?.earned === null) return null
+  return part?.isAdjusted && part.maximum > 0 ? part.earned / part.maximum : countedMarkOf(student, item, missingAsZero)
 }
 
 function round(value: number | null): number | null {

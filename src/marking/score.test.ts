@@ -28,6 +28,8 @@ const ada: Student = {
   otherIds: [],
   keys: ['row 1'],
   explanation: '',
+  written: [],
+  otherCells: [],
   files: [],
   submissionStatus: '',
   doubts: [],
@@ -36,9 +38,12 @@ const ada: Student = {
 }
 
 test('a program that was too slow to judge has an empty mark, and the student has no total', () => {
-  const csv = marksAsCsv({ engine: '4', challenges: [...POINTS.keys()], students: [ada], identical: [] }, 'en', POINTS)
+  const csv = marksAsCsv({ engine: '4', challenges: [...POINTS.keys()], students: [ada], identical: [] }, 'en', {
+    missingAsZero: true,
+    points: POINTS,
+  })
   expect(csv).toContain('\r\n1,Ada,,1,1,,')
-  expect(scoreOf(ada, POINTS)).toMatchObject({ earned: null, parts: [{ earned: 2 }, { earned: null }] })
+  expect(scoreOf(ada, POINTS, true)).toMatchObject({ earned: null, parts: [{ earned: 2 }, { earned: null }] })
   expect([countUnjudged([ada], EXERCISE), countUnjudged([ada], CHALLENGE)]).toEqual([1, 0])
 })
 
@@ -50,7 +55,7 @@ test.each([
   ['-1', null],
   ['two', null],
 ])('with “%s” typed for that program, the total is %s', (typed, earned) => {
-  expect(scoreOf(ada, POINTS, { points: { [EXERCISE]: typed }, comment: '' }).earned).toBe(earned)
+  expect(scoreOf(ada, POINTS, false, { points: { [EXERCISE]: typed }, comment: '' }).earned).toBe(earned)
 })
 
 test('an explanation that is worth points holds back the total until the teacher marks it', () => {
@@ -59,7 +64,7 @@ test('an explanation that is worth points holds back the total until the teacher
     [EXPLANATION, 3],
   ])
   const feedbackWith = (typed: string) => {
-    const score = scoreOf(ada, points, { points: { [EXPLANATION]: typed }, comment: 'Name the fault.' })
+    const score = scoreOf(ada, points, false, { points: { [EXPLANATION]: typed }, comment: 'Name the fault.' })
     return [score.earned, writeFeedback(ada, score, new Map(), 'en')]
   }
   expect(feedbackWith('')).toEqual([null, 'Name the fault.'])
@@ -68,7 +73,7 @@ test('an explanation that is worth points holds back the total until the teacher
 
 test('points entered by hand follow a change of weight, and come back exactly', () => {
   const adjustment = enter(NO_ADJUSTMENT, { points: { [EXERCISE]: '3' } }, ada, POINTS)
-  const earnedOutOf = (weight: number) => scoreOf(ada, new Map([[EXERCISE, weight]]), adjustment).earned
+  const earnedOutOf = (weight: number) => scoreOf(ada, new Map([[EXERCISE, weight]]), false, adjustment).earned
   expect([10, 1, 0, 4].map(earnedOutOf)).toEqual([7.5, 0.75, 0, 3])
 })
 
@@ -77,10 +82,13 @@ test('entries made for an earlier answer hold back the grade until they are conf
   const failed: LinkResult = { ...solved, status: 'unsolved', solved: [], link: '#/saga?challenge=step-done-twice' }
   const before = { ...ada, solved: [], links: [failed] }
   const adjustment = enter(NO_ADJUSTMENT, { points: { [CHALLENGE]: '0.5' }, comment: 'Close.' }, before, points)
-  expect(scoreOf(before, points, adjustment)).toMatchObject({ earned: 0.5, isOutdated: false })
-  expect(scoreOf(ada, points, adjustment)).toMatchObject({ earned: null, isOutdated: true, comment: '' })
-  expect(scoreOf(ada, points, confirmOutdated(adjustment, ada))).toMatchObject({ earned: 0.5, comment: 'Close.' })
-  expect(scoreOf(ada, points, clearOutdated(adjustment, ada))).toMatchObject({ earned: 2, comment: '' })
+  expect(scoreOf(before, points, false, adjustment)).toMatchObject({ earned: 0.5, isOutdated: false })
+  expect(scoreOf(ada, points, false, adjustment)).toMatchObject({ earned: null, isOutdated: true, comment: '' })
+  expect(scoreOf(ada, points, false, confirmOutdated(adjustment, ada))).toMatchObject({
+    earned: 0.5,
+    comment: 'Close.',
+  })
+  expect(scoreOf(ada, points, false, clearOutdated(adjustment, ada))).toMatchObject({ earned: 2, comment: '' })
 })
 
 const unread = [{ when: 'unsolved', why: fileNotRead('report.pdf') }] as const
@@ -95,5 +103,5 @@ test.each<[string, Partial<Student>, Partial<Student>, boolean]>([
   const points = new Map([[EXPLANATION, 3]])
   const before = { ...ada, explanation: 'It runs twice.', ...start }
   const adjustment = enter(NO_ADJUSTMENT, { points: { [EXPLANATION]: '2' } }, before, points)
-  expect(scoreOf({ ...before, ...change }, points, adjustment).isOutdated).toBe(isOutdated)
+  expect(scoreOf({ ...before, ...change }, points, false, adjustment).isOutdated).toBe(isOutdated)
 })

@@ -1,13 +1,13 @@
 // One marked row of a class.
-import type { LinkResult } from './linkResult.ts'
+import { isAttempt, itemsOf, type LinkResult } from './linkResult.ts'
 import type { Submission } from './reading/submission.ts'
 
-export interface Student extends Omit<Submission, 'links' | 'hashes' | 'hasAddress'> {
+export interface Student extends Omit<Submission, 'links' | 'hashes' | 'hasAddress' | 'identifiers'> {
   readonly solved: readonly string[]
   /** The result for each link. Never empty, because a student without a link gets a placeholder result that says so. */
   readonly links: readonly LinkResult[]
-  /** Set if the student has several rows: all of them, and the marks that count in each. */
-  readonly sameStudent?: { readonly rows: readonly number[]; readonly marks: Readonly<Record<string, number>> }
+  /** Set if the student has several rows: all of them, each as it is on its own, and the marks that count in each. */
+  readonly sameStudent?: { readonly rows: readonly Student[]; readonly marks: Readonly<Record<string, number>> }
 }
 
 /** Returns a student's mark from 0 to 1. A challenge is solved or not, and an exercise earns the mark of the best program. */
@@ -19,7 +19,30 @@ export function markOf(
   return Math.max(Number(solved.includes(item)), sameStudent?.marks[item] ?? 0, ...marks)
 }
 
+/** Whether this row has an attempt at the item. */
+export function hasAttempt({ links }: Pick<Student, 'links'>, item: string): boolean {
+  return links.some((link) => isAttempt(link) && itemsOf(link).includes(item))
+}
+
+export function rowsOf<Row extends Pick<Student, 'sameStudent'>>(student: Row): readonly (Row | Student)[] {
+  return student.sameStudent?.rows ?? [student]
+}
+
+export function isFirstRow(student: Student): boolean {
+  return rowsOf(student)[0]?.row === student.row
+}
+
 /** Someone who submitted twice is one person. A row with neither a name nor an id counts as a separate one. */
 export function personOf({ row, name, id, sameStudent }: Student): string | number {
-  return sameStudent?.rows[0] ?? (name + id || row)
+  return sameStudent?.rows[0]?.row ?? (name + id || row)
+}
+
+/** The file in which Moodle's archive keeps what the student typed. */
+export const ONLINE_TEXT = 'onlinetext.html'
+
+/** Returns the names of the files that hold neither a run nor a program that was marked. */
+export function listAttachments({ files, links }: Student): string[] {
+  return files
+    .map(({ name }) => name)
+    .filter((name) => name !== ONLINE_TEXT && !links.some(({ file }) => file === name))
 }

@@ -73,6 +73,19 @@ export function asWarning({ en, fr }: LocalizedText): LocalizedText {
 
 export const noLink: LocalizedText = { en: 'No link was handed in.', fr: 'Aucun lien n’a été rendu.' }
 
+export function noAttemptAt(items: readonly string[]): LocalizedText {
+  return { en: `Missing: ${items.join(', ')}.`, fr: `Sans réponse : ${items.join(', ')}.` }
+}
+
+export function missingAnswers(count: number): LocalizedText {
+  return {
+    en: `${count} ${pluralize('en', count, 'answer is', 'answers are')} missing.`,
+    fr: `Il manque ${count} ${pluralize('fr', count, 'réponse', 'réponses')}.`,
+  }
+}
+
+export const noOtherWork: LocalizedText = { en: 'Nothing else was found.', fr: 'Rien d’autre n’a été trouvé.' }
+
 export const notAFaultlineLink: LocalizedText = {
   en: 'This address does not contain a Faultline run. Ask the student for the full link, including the part after “#”.',
   fr: 'Cette adresse ne contient pas d’exécution Faultline. Demandez à l’étudiant le lien complet, y compris ce qui suit « # ».',
@@ -205,7 +218,7 @@ export function noSuchColumns(headings: readonly string[], choice: 'name' | 'lin
   }
 }
 
-interface ColumnLabel {
+export interface ColumnLabel {
   readonly letter: string
   readonly heading: string
 }
@@ -215,11 +228,15 @@ interface ColumnLabel {
  */
 const HEADING_WIDTH = 40
 
+export function shortHeading({ heading }: ColumnLabel): string {
+  const line = heading.replace(/\s+/g, ' ')
+  return line.length > HEADING_WIDTH ? `${line.slice(0, HEADING_WIDTH - 1)}…` : line
+}
+
 /** Formats columns as `D “Your link”, F “Comments”`. */
 export function listColumns(columns: readonly ColumnLabel[]): LocalizedText {
-  const labels = columns.map(({ letter, heading }) => {
-    const line = heading.replace(/\s+/g, ' ')
-    const label = line.length > HEADING_WIDTH ? `${line.slice(0, HEADING_WIDTH - 1)}…` : line
+  const labels = columns.map((column) => {
+    const [letter, label] = [column.letter, shortHeading(column)]
     return label === '' ? { en: letter, fr: letter } : { en: `${letter} “${label}”`, fr: `${letter} « ${label} »` }
   })
   if (labels.length === 0) return { en: 'none', fr: 'aucune' }
@@ -264,8 +281,8 @@ export function listRows(rows: readonly number[]): LocalizedText {
   }
 }
 
-export function sameStudentIn(rows: readonly number[]): LocalizedText {
-  const { en, fr } = listRows(rows)
+export function sameStudentIn(rows: readonly { readonly row: number }[]): LocalizedText {
+  const { en, fr } = listRows(rows.map(({ row }) => row))
   return {
     en: `The same student is in ${en}, which are marked together.`,
     fr: `Le même étudiant figure aux ${fr}, qui sont notées ensemble.`,
@@ -389,8 +406,8 @@ export function workbookTooLarge(name: string, maxBytes: number, maxCells: numbe
 
 export function farCellsIgnored(address: string): LocalizedText {
   return {
-    en: `The cells below row 10,000 or beyond column ZZ were not read. The first one is ${address}.`,
-    fr: `Les cellules situées après la ligne 10 000 ou la colonne ZZ n’ont pas été lues. La première est ${address}.`,
+    en: `The cells beyond column ZZ were not read. The first one is ${address}.`,
+    fr: `Les cellules situées après la colonne ZZ n’ont pas été lues. La première est ${address}.`,
   }
 }
 
@@ -461,6 +478,15 @@ export function noSuchSheet(name: string, names: readonly string[]): Advice {
     en: `The file has no sheet ${sheet.en}.${names.length > 0 ? ` Choose one of ${sheets.en}.` : ''}`,
     fr: `Le fichier n’a pas de feuille ${sheet.fr}.${names.length > 0 ? ` Choisissez parmi ${sheets.fr}.` : ''}`,
     ...(names.length > 0 && { choice: 'sheet' }),
+  }
+}
+
+export function severalSheets(names: readonly string[]): Advice {
+  const { en, fr } = listSheets(names)
+  return {
+    en: `Several sheets hold answers: ${en}. Choose the one to mark.`,
+    fr: `Plusieurs feuilles contiennent des réponses : ${fr}. Choisissez celle à corriger.`,
+    choice: 'sheet',
   }
 }
 

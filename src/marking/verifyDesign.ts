@@ -27,7 +27,7 @@ export async function verifyDesign(run: Run, assigned: readonly string[] | null)
   const wiring = printWiring(design)
   const attempt = {
     design: { item, wiring },
-    ...(wiring === printWiring(challenge.start) && { isUntouched: true as const }),
+    ...(isUntouchedDesign(run) && { isUntouched: true as const }),
   }
   if (assigned && !assigned.includes(item))
     return { status: 'foreign', solved: [], why: texts.notAssigned(item), ...attempt, ...(await describeRun(run)) }
@@ -41,6 +41,11 @@ export async function verifyDesign(run: Run, assigned: readonly string[] | null)
     // The teacher replays the run that decided the mark, with the student's notes.
     ...(await describeRun('run' in verdict ? { ...run, ...verdict.run } : run)),
   }
+}
+
+export function isUntouchedDesign(run: Run): boolean {
+  const challenge = findDesignChallenge(run.challenge)
+  return challenge !== undefined && printWiring(requireDesign(run.design)) === printWiring(challenge.start)
 }
 
 function wiringOf(design: Design) {

@@ -4,10 +4,9 @@ import { describeAttempt } from '../impact/describeAttempt.ts'
 import { createObserver } from '../impact/observer.ts'
 import { findChallenge } from '../pattern-api/challenge.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
-import { challengeRun } from '../pattern-api/initialRuns.ts'
 import { formerDefaults } from '../pattern-api/settings.ts'
 import { loadPattern } from '../patterns/loadPattern.ts'
-import { addedInterventions, changedSettings, findSetupChange } from '../runs/judging/challengeRules.ts'
+import { addedInterventions, findSetupChange } from '../runs/judging/challengeRules.ts'
 import { type ChallengeVerdict, judgeChallenges } from '../runs/judging/judgeChallenges.ts'
 import { NO_CHANGE_YET, NO_FAULT_YET } from '../runs/judging/reviewTexts.ts'
 import type { ExtractedLink } from '../runs/links/findLinks.ts'
@@ -25,6 +24,7 @@ import { createTraceHash } from '../sim/traceHash.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { restoreCase } from './capitals.ts'
 import * as doubtTexts from './doubtTexts.ts'
+import { isUntouched, taskSettings } from './isUntouched.ts'
 import { type LinkResult, resultWithoutRun, type Status } from './linkResult.ts'
 import * as texts from './texts.ts'
 
@@ -103,19 +103,6 @@ async function verifyUpperCasedLink(job: LinkJob, pattern: Pattern): Promise<Lin
   return result.solved.length > 0 || result.status === 'too-long'
     ? result
     : resultWithoutRun('unreadable', errorTexts.linkInCapitals)
-}
-
-function taskSettings(run: Run, pattern: Pattern): string[] {
-  const task = pattern.tasks?.find(({ id }) => id === run.challenge)
-  return task ? changedSettings(task, pattern, run) : []
-}
-
-function isUntouched(run: Run, pattern: Pattern): boolean {
-  if (run.exercise !== undefined) return run.program === undefined
-  const challenge = findChallenge(pattern, run.challenge)
-  if (!challenge || taskSettings(run, pattern).length > 0) return false
-  const imposed = challengeRun(pattern, challenge).interventions.map(printIntervention)
-  return run.interventions.every((intervention) => imposed.includes(printIntervention(intervention)))
 }
 
 /**

@@ -4,7 +4,13 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { BUILT_INS } from '../../src/app/learn/course/builtIns.ts'
 import { isPartDone, partKey } from '../../src/app/learn/course/planProgress.ts'
+import { createGraderPool } from '../../src/cli/threads/graders.ts'
 import { readMarkingFile } from '../../src/marking/markingFile.ts'
+import { markClass } from '../../src/marking/marks.ts'
+import { readClass } from '../../src/marking/reading/classSource.ts'
+import { scoreOf } from '../../src/marking/score.ts'
+import { adjustmentOf } from '../../src/marking/studentAdjustment.ts'
+import { verifyLink } from '../../src/marking/verifyLink.ts'
 import { readRunFile } from '../../src/runs/files/readRunFile.ts'
 import { parsePlanFile } from '../../src/runs/plans/planFile.ts'
 import { readPlanLink } from '../../src/runs/plans/planLink.ts'
@@ -82,6 +88,38 @@ test('a saved marking keeps the grade that the teacher chose to replace', () => 
   expect(readMarkingFile(read('marking-replaced.json'))).toMatchObject({
     adjustments: { 'participant 2': { replacedGrade: '15.00' } },
   })
+})
+
+test('a marking of 1.9.0 keeps its sheet, its zeros and its entries, which now belong to students', async () => {
+  const { source, choice, assigned, missingAsZero, adjustments } = readMarkingFile(read('marking-rows.json'))
+  const { sheet, submissions } = await readClass(source, choice, assigned)
+  const { students } = await markClass(submissions, {
+    assigned,
+    startWorkers: () => ({ run: verifyLink, close: () => {} }),
+    startGraders: () => createGraderPool(),
+  })
+  const item = 'leader-election/two-leaders'
+  const rows = students.map((student) => {
+    const adjustment = adjustmentOf(student, adjustments)
+    const { earned, comment, isOutdated } = scoreOf(student, new Map([[item, 4]]), missingAsZero, adjustment)
+    return { earned, comment, isOutdated, conflict: adjustment.conflicts?.[item]?.map(({ points }) => points) }
+  })
+  const agreed = { earned: 2, comment: 'Close.', isOutdated: false }
+  const disputed = {
+    earned: null,
+    comment: 'First try.\n\nSecond try.',
+    isOutdated: false,
+    conflict: ['1 / 4', '3 / 4'],
+  }
+  expect(sheet).toBe('Answers')
+  expect(rows).toEqual([
+    // This answer has an address on the line above its link, which 1.9.0 did not see.
+    { earned: 1, comment: 'Try a partition.', isOutdated: false },
+    ...[agreed, agreed],
+    ...[disputed, disputed],
+    { earned: 0, comment: '', isOutdated: false },
+    { earned: null, comment: '', isOutdated: true },
+  ])
 })
 
 test.each(['progress.json', 'progress-practice.json'])('%s keeps every record', (name) => {

@@ -218,7 +218,7 @@ test.each([
 test('writes a short table of names and points, with the same protections', async () => {
   const rows = [`=1+1;1;${SOLUTION}`, 'Zoé Roy;2;', `Zoé Roy;3;${SOLUTION.slice(0, -4)}`, `;4;${SOLUTION}`]
   const files = { 'a.csv': ['Nom;Numéro d’étudiant;Lien', ...rows].join('\n') }
-  const command = `verify a.csv --challenge ${ASSIGNED} --points two-leaders=2,5 --marks notes.csv`
+  const command = `verify a.csv --challenge ${ASSIGNED} --points two-leaders=2,5 --missing-as-zero --marks notes.csv`
   expect((await runCommand(command, files, 'fr')).written).toEqual({
     'notes.csv': "\ufeffNom;Points (sur 2,5)\r\n'=1+1;2,5\r\nZoé Roy (2);0\r\nZoé Roy (3);\r\n4;2,5\r\n",
   })

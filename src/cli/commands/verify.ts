@@ -1,12 +1,13 @@
 // The `verify` command: replays the links that a class handed in, and reports which challenges and exercises each student solved.
 
 import { exerciseCards, unknownExercise } from '../../exercises/registry.ts'
-import { describeDoubts, trustedMarkOf } from '../../marking/doubts.ts'
+import { describeDoubts } from '../../marking/doubts.ts'
 import { writeFeedback } from '../../marking/feedback.ts'
 import { InputError } from '../../marking/inputError.ts'
 import { loadItemsOf } from '../../marking/items.ts'
 import { type Marks, markClass } from '../../marking/marks.ts'
 import { marksAsCsv, namesAndMarksAsCsv } from '../../marking/marksAsCsv.ts'
+import { countedMarkOf, isMissing } from '../../marking/missing.ts'
 import { moodleGradeOf } from '../../marking/moodleGrade.ts'
 import { feedbackUpload, gradesUpload, type Upload } from '../../marking/moodleWorksheet.ts'
 import { DEFAULT_POINTS, type Points, parsePoints, totalPoints } from '../../marking/points.ts'
@@ -26,7 +27,7 @@ import { loadChallenges } from '../../runs/subjects/loadChallenges.ts'
 import { unknownName } from '../../sim/interventions/syntax/unknownName.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { openFileOrFolder } from '../files.ts'
-import { formatResults, formatSummary } from '../homework/print.ts'
+import { formatMissing, formatResults, formatSummary } from '../homework/print.ts'
 import * as texts from '../homework/texts.ts'
 import { workersFor } from '../homework/workers.ts'
 import { type Io, printToStderr, UsageError } from '../io.ts'
@@ -35,10 +36,12 @@ import { reserveOutputs, writeOutput } from '../outputs.ts'
 
 type Paths = Readonly<Record<'csv' | 'marks' | 'moodle' | 'feedback', string | undefined>>
 
-interface ReportedStudent extends Omit<Student, 'keys' | 'doubts' | 'sameStudent'> {
+interface ReportedStudent extends Omit<Student, 'keys' | 'doubts' | 'sameStudent' | 'written' | 'otherCells'> {
   /** The mark for each challenge or exercise, from 0 to 1, or null if the teacher must decide. */
   readonly marks: Readonly<Record<string, number | null>>
-  /** Why some marks are null, apart from the links that could not be judged. */
+  /** The assigned items at which the student has no attempt, and whose mark is not doubtful. */
+  readonly missing: readonly string[]
+  /** Why other marks are null, apart from the links that could not be judged. */
   readonly doubts: readonly LocalizedText[]
 }
 
@@ -64,6 +67,7 @@ export async function verify(args: readonly string[], io: Io): Promise<number> {
     sheet: 'value',
     points: 'values',
     'no-attachments': 'flag',
+    'missing-as-zero': 'flag',
     'replace-grades': 'flag',
     json: 'flag',
     csv: 'value',
@@ -104,21 +108,26 @@ async function verifyFile(options: Options, io: Io): Promise<void> {
   const source = await toClassSource(await Promise.all(inputs.map((path) => openFileOrFolder(path, reader))))
   if (source.table && isMarkingFile(source.table.bytes)) throw new UsageError(savedMarking)
   const file = await readClass(source, choice, assigned)
+  if (file.sheetRequired) throw new InputError(file.sheetRequired)
   if (isForMoodle && !source.table) throw new UsageError(texts.worksheetRequired)
   const worksheet = isForMoodle ? requireWorksheet(file, paths) : null
   const warnings = file.warnings.map(texts.withOption)
   for (const warning of warnings) printToStderr(io, asWarning(warning))
 
   const json = options.flag('json')
-  const marks = await markAndPrint(file, assigned, json ? { ...io, out: () => {} } : io)
+  // With nothing assigned, no answer is owed.
+  const missingAsZero = options.flag('missing-as-zero') || choice.noAttachments || assigned.length === 0
+  const marks = await markAndPrint(file, assigned, missingAsZero, json ? { ...io, out: () => {} } : io)
   const { headingRow, columns, sheet } = file
-  const students = marks.students.map((student) => reportStudent(student, marks.challenges))
+  const students = marks.students.map((student) => reportStudent(student, marks.challenges, assigned, missingAsZero))
   const report: VerifyReport = { ...marks, students, headingRow, columns, sheet, warnings }
   if (json) io.out(`${JSON.stringify(report, null, 2)}\n`)
-  if (paths.csv !== undefined) await writeTable(paths.csv, marksAsCsv(marks, io.language, points), io)
+  if (paths.csv !== undefined)
+    await writeTable(paths.csv, marksAsCsv(marks, io.language, { missingAsZero, points }), io)
   if (paths.marks !== undefined && points)
-    await writeTable(paths.marks, namesAndMarksAsCsv(marks.students, io.language, points), io)
-  if (worksheet && points) await writeUploads(worksheet, marks, points, paths, options.flag('replace-grades'), io)
+    await writeTable(paths.marks, namesAndMarksAsCsv(marks.students, io.language, { missingAsZero, points }), io)
+  const replacesGrades = options.flag('replace-grades')
+  if (worksheet && points) await writeUploads(worksheet, marks, { points, missingAsZero, replacesGrades }, paths, io)
 }
 
 function writeTable(path: string, csv: string, io: Io): Promise<void> {
@@ -133,7 +142,12 @@ function requireWorksheet(file: ClassFile, { feedback }: Paths): Worksheet {
 }
 
 /** Marks the class. The rows that are finished are printed before any long replay starts. */
-async function markAndPrint(file: ClassFile, assigned: readonly string[], io: Io): Promise<Marks> {
+async function markAndPrint(
+  file: ClassFile,
+  assigned: readonly string[],
+  missingAsZero: boolean,
+  io: Io,
+): Promise<Marks> {
   const printed = new Set<number>()
   const marks = await markClass(file.submissions, {
     ...workersFor(io),
@@ -145,27 +159,42 @@ async function markAndPrint(file: ClassFile, assigned: readonly string[], io: Io
     },
   })
   const unprinted = marks.students.filter(({ row }) => !printed.has(row))
-  io.out(formatResults(unprinted, marks.challenges, io.language) + formatSummary(marks, file, io.language))
+  const missing = formatMissing(marks.students, assigned, missingAsZero, io.language)
+  io.out(formatResults(unprinted, marks.challenges, io.language) + formatSummary(marks, file, missing, io.language))
   return marks
 }
 
-function reportStudent(student: Student, items: readonly string[]): ReportedStudent {
-  const { keys: _, sameStudent: __, ...fields } = student
-  const marks = Object.fromEntries(items.map((item) => [item, trustedMarkOf(student, item)]))
-  return { ...fields, doubts: describeDoubts(student, items), marks }
+function reportStudent(
+  student: Student,
+  items: readonly string[],
+  assigned: readonly string[],
+  missingAsZero: boolean,
+): ReportedStudent {
+  const { keys: _keys, sameStudent: _sameStudent, written: _written, otherCells: _otherCells, ...fields } = student
+  return {
+    ...fields,
+    doubts: describeDoubts(student, items).map(texts.withOption),
+    marks: Object.fromEntries(items.map((item) => [item, countedMarkOf(student, item, missingAsZero)])),
+    missing: assigned.filter((item) => isMissing(student, item)),
+  }
+}
+
+interface UploadChoices {
+  readonly points: Points
+  readonly missingAsZero: boolean
+  readonly replacesGrades: boolean
 }
 
 async function writeUploads(
   worksheet: Worksheet,
   marks: Marks,
-  points: Points,
+  { points, missingAsZero, replacesGrades }: UploadChoices,
   paths: Paths,
-  replacesGrades: boolean,
   io: Io,
 ): Promise<void> {
   const items = await loadItemsOf(marks.challenges)
   const outcomes = marks.students.map((student) => {
-    const score = scoreOf(student, points)
+    const score = scoreOf(student, points, missingAsZero)
     const grade = moodleGradeOf(score, student.row, worksheet, () => replacesGrades)
     const feedback = writeFeedback(student, score, items, io.language, grade)
     return { row: student.row, name: student.name, grade, feedback }

@@ -101,7 +101,7 @@ describe('verify', () => {
   })
 
   test('fills in the worksheet from the archive, and sends feedback only to rows that have none', async () => {
-    const command = `verify class.zip sheet.csv ${ASSIGNMENT} --moodle up.csv --feedback why.csv`
+    const command = `verify class.zip sheet.csv ${ASSIGNMENT} --missing-as-zero --moodle up.csv --feedback why.csv`
     const { err, written } = await runCommand(command, INPUTS)
     expect(column(written['up.csv'], 'Grade')).toEqual(['5', '10', '0', '', ''])
     expect(parse(written['up.csv']).columns).not.toContain('Feedback comments')
@@ -206,7 +206,7 @@ describe('work that may be elsewhere', () => {
     ['a solution and a PDF', { ...write(TWO_LEADERS), ...attach('report.pdf', '%PDF') }, [1, null]],
     ['a failed attempt and its explanation', write(`${failedAttempt} I crashed n1.`), [0, 0]],
   ])('in the archive, %s', async (_, files, marks) => {
-    expect(await marksOf(buildArchive(files))).toEqual(marks)
+    expect(await marksOf(buildArchive(files), '--missing-as-zero')).toEqual(marks)
   })
 
   test.each([
@@ -217,7 +217,9 @@ describe('work that may be elsewhere', () => {
     [TWO_LEADERS, 'Submitted', '--no-attachments', [1, 0]],
     [NO_FAULT, 'Submitted', '', [null, null]],
     ['', 'Submitted for grading', '', [null, null]],
-    ['', 'No submission', '', [0, 0]],
+    ['', 'Submitted for grading', '--missing-as-zero', [null, null]],
+    ['', 'No submission', '', [null, null]],
+    ['', 'No submission', '--missing-as-zero', [0, 0]],
   ])('in the worksheet alone, “%s” (%s) with “%s”', async (text, status, options, marks) => {
     const sheet = csvFormatRows([
       ['Identifier', 'Full name', 'Status', 'Grade', 'Online text', 'Last modified (grade)'],

@@ -13,7 +13,7 @@ const TRUNCATED = FIRST.replace('challenge', 'engine=6&challenge').slice(0, -4)
 const ASSIGNMENT = '--challenge leader-election/two-leaders --challenge leader-election/tenth-term'
 
 async function verify(file: string, options = ''): Promise<VerifyReport['students']> {
-  const { out } = await runCommand(`verify in ${ASSIGNMENT} --json ${options}`.trim(), { in: file })
+  const { out } = await runCommand(`verify in ${ASSIGNMENT} --missing-as-zero --json ${options}`.trim(), { in: file })
   return (JSON.parse(out) as VerifyReport).students
 }
 
@@ -47,6 +47,24 @@ test.each([
   ['by two students with one identifier and one surname', [`Ann Lee; n/a; ${FIRST}`, 'Bob Lee; n/a; '], '?0 ?0'],
   ['by two groups with one identifier', [`Group 1; 1; ${FIRST}`, 'Group 12; 1; '], '?0 ?0'],
   ['with identifiers that Excel rounded', [`Wei Wang; 2.02E+11; ${FIRST}`, 'Li Wang; 2.02E+11; '], '10 00'],
+  [
+    'by two students with one address and one initial',
+    [`Ann Lee; lee@x.test; ${FIRST}`, 'A. Lee; lee@x.test; ', 'Ali Lee; lee@x.test; '],
+    '?0 ?0 ?0',
+  ],
+  ['by two students whose names only overlap', [`Ann Lee; n/a; ${FIRST}`, 'Ann Lee Roy; n/a; '], '?0 ?0'],
+  ['with the name in another order', [`Zoé Roy; z@x.test; ${FIRST}`, `ROY Zoe; z@x.test; ${SECOND}`], '11 11'],
+  ['once without a name', [`Ann; a@x.test; ${FIRST}`, `; a@x.test; ${SECOND}`], '11 11'],
+  [
+    'with a tutor’s address',
+    [`Ann Lee; t@x.test; ${FIRST}`, `Bob Roy; t@x.test; ${FAILED}`, `Cy Orr; t@x.test; ${SECOND}`],
+    '10 00 01',
+  ],
+  [
+    'with one address, two names and no name',
+    [`Ann Lee; t@x.test; ${FIRST}`, `Bob Roy; t@x.test; ${FAILED}`, `; t@x.test; ${FAILED}`],
+    '?0 ?0 ?0',
+  ],
   ['with a row that has no name', [`Ann; ; ${FIRST}`, `; ; ${SECOND}`, `Bob; ; ${FIRST}`], '1? 01 10'],
 ])('a form that is sent %s', async (_, rows, marks) => {
   expect(printMarks(await verify(form(...rows)))).toBe(marks)
@@ -59,6 +77,8 @@ test.each([
   ['tells apart namesakes with no address', [`Wei Wang; ; 1; ${FIRST}`, `Wei Wang; ; 2; ${FAILED}`], '10 00'],
   ['tells apart namesakes with two addresses', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; b@x.test; 2; ${FAILED}`], '10 00'],
   ['gives away a second address', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; b@x.test; 1; ${SECOND}`], '?? ??'],
+  ['is enough without an address', [`Gil Orr; g@x.test; 1; ${FIRST}`, `Orr Gil; ; 1; ${SECOND}`], '11 11'],
+  ['does not merge two names', [`Gil Orr; g@x.test; 1; ${FIRST}`, `Hal Poe; ; 1; ${SECOND}`], '?? ??'],
   ['may be given only once', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; a@x.test; ; ${SECOND}`], '11 11'],
 ])('a student number %s', async (_, rows, marks) => {
   const file = csvFormatRows([['Name', 'Email', 'Student number', 'Link'], ...rows.map((row) => row.split('; '))])
@@ -82,7 +102,7 @@ test.each([
 
 test('rows that disagree name each other, and have no total', async () => {
   const file = form(`Ann; a@x.test; ${FIRST}`, `Bob; b@x.test; ${FIRST}`, `Ann; a@x.test; ${FAILED}`)
-  const { out, written } = await runCommand(`verify in ${ASSIGNMENT} --marks m.csv`, { in: file })
+  const { out, written } = await runCommand(`verify in ${ASSIGNMENT} --missing-as-zero --marks m.csv`, { in: file })
   expect(out).toMatch(/2 +Ann +to check .*different marks: see row 4\..*4 +Ann +to check .*see row 2\./s)
   expect(written['m.csv']).toContain('\r\nAnn,\r\nBob,1\r\nAnn,\r\n')
 })

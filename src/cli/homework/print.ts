@@ -5,9 +5,17 @@ import { countUnjudged, describeDoubts, needsMarkingByHand } from '../../marking
 import { explainGrade } from '../../marking/explainGrade.ts'
 import { type LinkResult, statusLabel } from '../../marking/linkResult.ts'
 import type { Marks } from '../../marking/marks.ts'
+import { isMissing, listOtherWork } from '../../marking/missing.ts'
 import type { Submissions } from '../../marking/reading/submission.ts'
-import type { Student } from '../../marking/student.ts'
-import { classSummary, HEADINGS, notJudgedCount, sameStudentIn } from '../../marking/texts.ts'
+import { isFirstRow, type Student } from '../../marking/student.ts'
+import {
+  classSummary,
+  HEADINGS,
+  missingAnswers,
+  noOtherWork,
+  notJudgedCount,
+  sameStudentIn,
+} from '../../marking/texts.ts'
 import { formatTable } from '../formatTable.ts'
 import { type Io, toSafeLine } from '../io.ts'
 import * as texts from './texts.ts'
@@ -24,7 +32,6 @@ const NAME_WIDTH = 40
 export function formatResults(students: readonly Student[], items: readonly string[], language: Language): string {
   const results = students.flatMap((student) => {
     const { row, name, links, submissionStatus } = student
-    const label = name.length > NAME_WIDTH ? `${name.slice(0, NAME_WIDTH - 1)}…` : name
     const doubts = describeDoubts(student, items).filter(({ en }) => !links.some(({ why }) => why?.en === en))
     return [
       ...links.flatMap((link) => [
@@ -34,16 +41,45 @@ export function formatResults(students: readonly Student[], items: readonly stri
       ]),
       ...(submissionStatus === '' ? [] : [[texts.STATUS[language], submissionStatus]]),
       ...(student.sameStudent ? [['', sameStudentIn(student.sameStudent.rows)[language]]] : []),
-      ...doubts.map((why) => [texts.TO_CHECK[language], why[language]]),
-    ].map((cells) => [row, label, ...cells])
+      ...doubts.map((why) => [texts.TO_CHECK[language], texts.withOption(why)[language]]),
+    ].map((cells) => [row, shortName(name), ...cells])
   })
   return joinLines(formatTable(results))
 }
 
-/** Formats the summary: identical solutions, totals, the rows to mark by hand, and how the class was read. */
+function shortName(name: string): string {
+  return name.length > NAME_WIDTH ? `${name.slice(0, NAME_WIDTH - 1)}…` : name
+}
+
+/** Returns the lines that list the students who lack an answer, each above whatever else they handed in. */
+export function formatMissing(
+  students: readonly Student[],
+  assigned: readonly string[],
+  missingAsZero: boolean,
+  language: Language,
+): string[] {
+  const lacking = students
+    .filter(isFirstRow)
+    .map((student) => ({ student, items: assigned.filter((item) => isMissing(student, item)) }))
+    .filter(({ items }) => items.length > 0)
+  if (lacking.length === 0) return []
+  const count = lacking.reduce((sum, { items }) => sum + items.length, 0)
+  const table = lacking.flatMap(({ student, items }) => {
+    const work = listOtherWork(student, language)
+    return [
+      [student.row, shortName(student.name), items.join(', ')],
+      ...(work.length > 0 ? work : [noOtherWork[language]]).map((piece) => ['', '', `  ${piece}`]),
+    ]
+  })
+  const outcome = missingAsZero ? texts.missingCountAsZero : texts.missingStayEmpty
+  return ['', `${missingAnswers(count)[language]} ${outcome[language]}`, ...formatTable(table)]
+}
+
+/** Formats the summary: identical solutions, totals, the rows to mark by hand, the `missing` lines, and how the class was read. */
 export function formatSummary(
   { challenges, students, identical }: Marks,
   file: Submissions,
+  missing: readonly string[],
   language: Language,
 ): string {
   const names = new Map(students.map(({ row, name }) => [row, `${name} (${row})`.trim()]))
@@ -66,6 +102,7 @@ export function formatSummary(
     classSummary(students.length, students.filter(({ solved }) => solved.length > 0).length)[language],
     ...formatTable(totals),
     ...(doubtfulRows.length > 0 ? [texts.rowsToCheck(doubtfulRows)[language]] : []),
+    ...missing,
     '',
     ...describeColumns(file).map((line) => line[language]),
   ]

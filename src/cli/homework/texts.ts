@@ -54,6 +54,16 @@ export function rowsToCheck(rows: readonly number[]): LocalizedText {
   }
 }
 
+export const missingStayEmpty: LocalizedText = {
+  en: 'These students have no total. To count missing answers as 0, add “--missing-as-zero”.',
+  fr: 'Ces étudiants n’ont pas de total. Pour compter 0 pour les réponses manquantes, ajoutez « --missing-as-zero ».',
+}
+
+export const missingCountAsZero: LocalizedText = {
+  en: 'Missing answers count as 0.',
+  fr: 'Les réponses manquantes comptent 0.',
+}
+
 export const assignmentRequired: LocalizedText = {
   en: 'A grade depends on what you assigned. List it with “--challenge” or “--exercise”.',
   fr: 'La note dépend du contenu du devoir. Indiquez-le avec « --challenge » ou « --exercise ».',

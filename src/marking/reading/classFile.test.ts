@@ -93,8 +93,9 @@ describe('a workbook', () => {
     await expect(read(workbook)).rejects.toThrow('“answers” exceeds the limit of 300 MB')
   })
 
-  test('is read from the sheet with the most answers, unless another is chosen', async () => {
-    const group = (...names: string[]) => [['Name', 'Link'], ...names.map((name) => [name, LINK])]
+  const group = (...names: string[]) => [['Name', 'Link'], ...names.map((name) => [name, LINK])]
+
+  test('in which several sheets hold attempts is not read until one is chosen', async () => {
     const bytes = buildWorkbook({
       Notes: [['Due on Monday']],
       Empty: [],
@@ -102,12 +103,34 @@ describe('a workbook', () => {
       'Group B': group('Bob', 'Cy'),
     })
     expect(await read(bytes)).toMatchObject({
-      sheet: 'Group B',
+      submissions: [],
+      sheet: null,
       sheets: ['Notes', 'Group A', 'Group B'],
-      warnings: [{ en: expect.stringContaining('and not “Notes”, “Group A”'), choice: 'sheet' }],
+      sheetRequired: { en: expect.stringContaining('“Group A”, “Group B”. Choose'), choice: 'sheet' },
     })
     expect(await read(bytes, { sheet: 'group a' })).toMatchObject({ submissions: [{ name: 'Ada' }], warnings: [] })
     await expect(read(bytes, { sheet: 'Group C' })).rejects.toThrow('no sheet “Group C”')
+  })
+
+  test('is read from its only sheet with attempts, however many links of the assignment another has', async () => {
+    const assignment = ['leader-election?challenge=two-leaders', 'rate-limiter?exercise=token-bucket']
+    const bytes = buildWorkbook({
+      Assignment: assignment.map((link) => ['To do', `https://example.edu/#/${link}&end`]),
+      Answers: group('Ada'),
+    })
+    expect(await read(bytes)).toMatchObject({
+      sheet: 'Answers',
+      submissions: [{ name: 'Ada' }],
+      warnings: [{ en: expect.stringContaining('and not “Assignment”'), choice: 'sheet' }],
+    })
+  })
+
+  test('is read below row 10,000, as long as no more rows than that are filled', async () => {
+    const rows = [...group('Ada'), ...Array.from({ length: 10_000 }, () => []), ['Bob', LINK]]
+    expect(await read(buildWorkbook({ Answers: rows }))).toMatchObject({
+      submissions: [{ row: 2 }, { row: 10_003, name: 'Bob' }],
+      warnings: [],
+    })
   })
 
   test('takes a formula’s error for an empty cell', async () => {
@@ -136,6 +159,7 @@ test.each([
   ['half a workbook', buildWorkbook({ Answers: [[LINK]] }).slice(0, 300), 'damaged or incomplete'],
   ['too many rows', `Name,Link\n${'Ada,\n'.repeat(10_000)}`, 'more than 10,000 rows'],
   ['too many lines', 'Ada\n'.repeat(10_001), 'more than 10,000 rows'],
+  ['too long a sheet', buildWorkbook({ Answers: Array(10_001).fill(['Ada']) }), 'more than 10,000 rows'],
   ['an empty workbook', buildWorkbook({ Answers: [] }), 'no submissions'],
 ])('refuses %s, and gives the cause', async (_, bytes, message) => {
   await expect(read(bytes)).rejects.toThrow(message)

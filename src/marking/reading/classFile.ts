@@ -3,6 +3,7 @@
 import { decodeClassText } from '../../runs/files/decodeText.ts'
 import { notUtf8 } from '../../runs/files/fileErrorTexts.ts'
 import { isPlainText } from '../../runs/files/isPlainText.ts'
+import { findLinks } from '../../runs/links/findLinks.ts'
 import { InputError } from '../inputError.ts'
 import * as texts from '../texts.ts'
 import type { ColumnChoice } from './columns.ts'
@@ -12,10 +13,13 @@ import type { NamedBytes } from './inputFile.ts'
 import type { Submissions } from './submission.ts'
 import { readSubmissions } from './submissions.ts'
 import { isZip } from './unzip.ts'
+import type { Sheet } from './workbook.ts'
 
 export interface FileChoice extends ColumnChoice {
-  /** The name of a workbook's sheet. By default, the sheet with the most answers is read. */
+  /** The name of a workbook's sheet. It must be given if several sheets hold attempts. */
   readonly sheet?: string | undefined
+  /** Set in a marking that was saved without a sheet by a version that read the one with the most answers. */
+  readonly fullestSheet?: true
   /** True if the teacher says that no student attached a file, so that Moodle's worksheet is enough. */
   readonly noAttachments?: boolean
 }
@@ -25,7 +29,11 @@ export interface ClassFile extends Submissions {
   readonly sheet: string | null
   /** The names of the workbook's sheets that are not empty. */
   readonly sheets: readonly string[]
+  /** Set if nothing was read, because the teacher has to choose a sheet. */
+  readonly sheetRequired?: texts.Advice
 }
+
+export const NO_TABLE = { headingRow: null, columns: null, table: null, sheet: null, sheets: [] } as const
 
 /** Starts a compound file, the container of .xls workbooks and of encrypted .xlsx ones. */
 const COMPOUND_FILE_SIGNATURE = [0xd0, 0xcf, 0x11, 0xe0]
@@ -36,7 +44,7 @@ export async function readClassFile(file: NamedBytes, choice: FileChoice = {}): 
   if (COMPOUND_FILE_SIGNATURE.every((byte, index) => file.bytes[index] === byte))
     throw new InputError(texts.legacyWorkbook)
   const result = isZip(file.bytes) ? await fromWorkbook(file, choice) : fromText(file, choice)
-  if (result.submissions.length === 0) throw new InputError(texts.noSubmissions)
+  if (result.submissions.length === 0 && !result.sheetRequired) throw new InputError(texts.noSubmissions)
   return result
 }
 
@@ -64,9 +72,14 @@ async function fromWorkbook(file: NamedBytes, choice: FileChoice): Promise<Class
   const filledSheets = (await readWorkbook(file)).filter(({ rows }) => rows.some((row) => row.some(isFilled)))
   const sheets = filledSheets.map(({ name }) => name)
   const wanted = choice.sheet
+  const attempted = wanted === undefined && !choice.fullestSheet ? await listAttemptedSheets(filledSheets) : []
+  if (attempted.length > 1) {
+    const sheetRequired = texts.severalSheets(attempted.map(({ name }) => name))
+    return { ...NO_TABLE, submissions: [], warnings: [], sheets, sheetRequired }
+  }
   const chosen =
     wanted === undefined
-      ? filledSheets.toSorted((a, b) => countAnswers(b.rows) - countAnswers(a.rows))[0]
+      ? (attempted[0] ?? filledSheets.toSorted((a, b) => countAnswers(b.rows) - countAnswers(a.rows))[0])
       : (filledSheets.find(({ name }) => name === wanted) ??
         filledSheets.find(({ name }) => normalize(name) === normalize(wanted)))
   if (!chosen) throw new InputError(wanted === undefined ? texts.noSubmissions : texts.noSuchSheet(wanted, sheets))
@@ -83,6 +96,20 @@ async function fromWorkbook(file: NamedBytes, choice: FileChoice): Promise<Class
     keys: submission.keys.map((key) => key.replace(/^(?=row|line)/, () => `sheet ${chosen.name} `)),
   }))
   return { ...parsed, submissions, warnings, sheet: chosen.name, sheets }
+}
+
+async function listAttemptedSheets(sheets: readonly Sheet[]): Promise<readonly Sheet[]> {
+  const candidates = sheets.filter(({ rows }) => rows.some((row) => row.some(holdsAttempt)))
+  if (candidates.length < 2) return candidates
+  const areAttempted = await Promise.all(candidates.map(isAttempted))
+  return candidates.filter((_, index) => areAttempted[index])
+}
+
+async function isAttempted({ rows }: Sheet): Promise<boolean> {
+  const { isUntouchedLink } = await import('../isUntouched.ts')
+  for (const cell of new Set(rows.flat()))
+    for (const link of holdsAttempt(cell) ? findLinks(cell) : []) if (!(await isUntouchedLink(link))) return true
+  return false
 }
 
 function countAnswers(rows: readonly Row[]): number {

@@ -3,7 +3,7 @@
 import { overSizeLimit } from '../../runs/files/fileErrorTexts.ts'
 import { InputError } from '../inputError.ts'
 import * as texts from '../texts.ts'
-import { type ClassFile, type FileChoice, readClassFile } from './classFile.ts'
+import { type ClassFile, type FileChoice, NO_TABLE, readClassFile } from './classFile.ts'
 import { type Folder, loadFolder } from './folder.ts'
 import { type InputFile, type NamedBytes, readStart, readWhole } from './inputFile.ts'
 import { type FolderSubmission, joinWorksheet } from './joinWorksheet.ts'
@@ -56,6 +56,7 @@ export async function readClass(
   assigned: readonly string[] | null = null,
 ): Promise<ClassFile> {
   const file = table && (await readClassFile(table, choice))
+  if (file?.sheetRequired) return file
   const worksheet = file?.table && isWorksheet(file.table.columns) ? file.table : null
   if (file && !folder) {
     if (!worksheet || choice.noAttachments) return file
@@ -76,8 +77,6 @@ export async function readClass(
   const joined = joinWorksheet(file.submissions, worksheet, folders)
   return { ...file, submissions: joined.submissions, warnings: [...file.warnings, ...warnings, ...joined.warnings] }
 }
-
-const NO_TABLE = { headingRow: null, columns: null, table: null, sheet: null, sheets: [] } as const
 
 async function readFolder(
   { files }: Folder,

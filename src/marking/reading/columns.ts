@@ -56,11 +56,15 @@ function findColumn(columns: readonly Column[], label: string): number {
   return index >= 0 ? index : columns.findIndex(({ letter }) => letter === label)
 }
 
-interface ChosenColumns {
+export interface ChosenColumns {
   readonly columns: Columns
   readonly all: readonly Column[]
   /** Those of the link columns that the teacher may have filled in. */
   readonly suspects: readonly Column[]
+  /** The columns in which an address may be a student's work. */
+  readonly searched: readonly Column[]
+  /** The columns that count for nothing, although students may have written in them. */
+  readonly unread: readonly Column[]
   readonly warnings: readonly texts.Advice[]
 }
 
@@ -85,18 +89,29 @@ export function chooseColumns(headingRow: Row, rows: readonly Row[], choice: Col
     givenLinks.length > 0 ? { matches: givenLinks, warnings: [] } : findLinkColumns(studentColumns, allColumns)
   const hashes = textColumns.filter(({ words }) => headings.mentionsHash(words))
   const used = [...names.matches, id, ...otherIds, ...links.matches, ...hashes]
+  const explanations = textColumns.filter((column) => !used.includes(column) && holdsExplanations(column))
   const columns = {
     names: names.matches.map(toColumn),
     id: id && toColumn(id),
     otherIds: otherIds.map(toColumn),
     links: links.matches.map(toColumn),
     hashes: hashes.map(toColumn),
-    explanations: textColumns.filter((column) => !used.includes(column) && holdsExplanations(column)).map(toColumn),
+    explanations: explanations.map(toColumn),
     ignored: allColumns.filter((column) => column.hasLinks && !links.matches.includes(column)).map(toColumn),
   }
   const suspects = givenLinks.length > 0 ? [] : links.matches.filter((column) => isSuspect(column, links.matches))
+  const ownColumns = [...links.matches, ...textColumns.filter(({ words }) => !headings.suggestsTeacher(words))]
+  const unread = allColumns.filter(
+    (column) =>
+      (ownColumns.includes(column) || column.hasLinks) &&
+      ![...used, ...explanations].includes(column) &&
+      !headings.isCategory(column.words) &&
+      !isSameInEveryRow(column),
+  )
   return {
     columns,
+    searched: (givenLinks.length > 0 ? givenLinks : ownColumns).map(toColumn),
+    unread: unread.map(toColumn),
     all: allColumns.map(toColumn),
     suspects: suspects.map(toColumn),
     warnings: [...names.warnings, ...links.warnings],
@@ -242,8 +257,7 @@ function findLinkColumns(studentColumns: readonly ColumnData[], allColumns: read
   // Warn about a comments column and, if several columns have links, about one that does not look like an answer.
   const isDoubtful = (column: ColumnData) =>
     headings.isRemark(column.words) ||
-    (matches.length > 1 &&
-      (!headings.isAnswerHeading(column.heading) || (column.cells.length > 2 && isConstant(column))))
+    (matches.length > 1 && (!headings.isAnswerHeading(column.heading) || isSameInEveryRow(column)))
   return {
     matches,
     warnings: [
@@ -255,7 +269,7 @@ function findLinkColumns(studentColumns: readonly ColumnData[], allColumns: read
 
 /** A column may be the teacher's if its heading says so or, beside other link columns, if it holds remarks or one same link. */
 function isSuspect(column: ColumnData, linkColumns: readonly ColumnData[]): boolean {
-  const isRepeated = column.cells.length > 2 && isConstant(column) && !headings.isAnswerHeading(column.heading)
+  const isRepeated = isSameInEveryRow(column) && !headings.isAnswerHeading(column.heading)
   return (
     headings.suggestsTeacher(column.words) ||
     (linkColumns.length > 1 && (headings.isRemark(column.words) || isRepeated))
@@ -278,12 +292,17 @@ const MIN_SENTENCE_WORDS = 7
 
 /** Whether students wrote in this column, judging by its heading or else by the length of its cells. */
 function holdsExplanations(column: ColumnData): boolean {
-  const { heading, words, cells, values } = column
+  const { heading, words, values } = column
   if (headings.isCategory(words) || headings.suggestsTeacher(words)) return false
   if (headings.asksForExplanation(words)) return true
-  if (cells.length > 2 && isConstant(column)) return false
+  if (isSameInEveryRow(column)) return false
   const minWords = headings.isAnswerHeading(heading) ? 1 : MIN_SENTENCE_WORDS
   return values.some((value) => (value.match(/\p{L}+/gu)?.length ?? 0) >= minWords)
+}
+
+/** Two students can write the same by chance. */
+function isSameInEveryRow(column: ColumnData): boolean {
+  return column.cells.length > 2 && isConstant(column)
 }
 
 function isConstant({ cells }: ColumnData): boolean {

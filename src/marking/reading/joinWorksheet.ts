@@ -6,6 +6,7 @@ import * as doubtTexts from '../doubtTexts.ts'
 import { InputError } from '../inputError.ts'
 import * as texts from '../texts.ts'
 import { isSameName, wordsIn } from './names.ts'
+import { hasSubmitted } from './rowDoubts.ts'
 import type { StudentFolder } from './studentFolders.ts'
 import type { ClassTable, Doubt, Submission } from './submission.ts'
 import { indexOfHeading, participantNumberOf } from './worksheet.ts'
@@ -27,7 +28,7 @@ export function joinWorksheet(
   const lastRow = rows.at(-1)?.row ?? 0
   return {
     submissions: [
-      ...rows.map((row, index) => joinRow(row, matches[index]?.submission)),
+      ...rows.map((row, index) => joinRow(row, matches[index]?.submission, table)),
       ...unmatched.map((submission, index) => ({ ...submission, row: lastRow + index + 1 })),
     ],
     warnings: unmatched.length > 0 ? [texts.notInWorksheet(unmatched.map(({ name }) => name))] : [],
@@ -52,12 +53,13 @@ function findFolder(
   )
 }
 
-function joinRow(row: Submission, folder: Submission | undefined): Submission {
+function joinRow(row: Submission, folder: Submission | undefined, table: ClassTable): Submission {
   if (!folder) {
     const hasWritten = row.links.length > 0 || row.explanation !== ''
-    return hasWritten ? { ...row, doubts: [...row.doubts, { when: 'unsolved', why: doubtTexts.notInZip }] } : row
+    if (!hasWritten && !hasSubmitted(row, table)) return row
+    return { ...row, doubts: [...row.doubts, { when: hasWritten ? 'unsolved' : 'missing', why: doubtTexts.notInZip }] }
   }
-  const { explanation, links, hashes, hasAddress, files } = folder
+  const { explanation, written, links, hashes, hasAddress, files } = folder
   const isInFolder = (link: ExtractedLink) => links.some((other) => String(other.params) === String(link.params))
   const hasChanged = row.links.some((link) => link.hasEndMarker && !isInFolder(link))
   const doubts: Doubt[] = [
@@ -66,5 +68,5 @@ function joinRow(row: Submission, folder: Submission | undefined): Submission {
     ...(hasChanged ? [{ when: 'always', why: doubtTexts.changedBetweenDownloads } as const] : []),
     ...folder.doubts,
   ]
-  return { ...row, keys: [...row.keys, ...folder.keys], explanation, links, hashes, hasAddress, files, doubts }
+  return { ...row, keys: [...row.keys, ...folder.keys], explanation, written, links, hashes, hasAddress, files, doubts }
 }

@@ -3,10 +3,27 @@ import { normalize } from './headings.ts'
 
 /** One name may add a group or a middle name, spell out an initial, or have the words in another order. */
 export function isSameName(a: string, b: string): boolean {
-  const standsFor = (word: string, other: string) => word === other || (/^\p{L}$/u.test(word) && other.startsWith(word))
   const includes = (whole: string, part: string) =>
     wordsIn(part).every((word) => wordsIn(whole).some((other) => standsFor(word, other)))
   return includes(a, b) || includes(b, a)
+}
+
+/** Whether the words of two names pair off one to one, in any order. An initial pairs with its word. */
+export function haveSameWords(a: string, b: string): boolean {
+  if (a === b) return true
+  // Longer words choose first, and take their equal if they can, so that no initial is used up needlessly.
+  const words = wordsIn(a).sort((first, second) => second.length - first.length)
+  const unpaired = wordsIn(b).sort((first, second) => second.length - first.length)
+  for (const word of words) {
+    const index = unpaired.findIndex((other) => standsFor(word, other) || standsFor(other, word))
+    if (index < 0) return false
+    unpaired.splice(index, 1)
+  }
+  return unpaired.length === 0
+}
+
+function standsFor(word: string, other: string): boolean {
+  return word === other || (/^\p{L}$/u.test(word) && other.startsWith(word))
 }
 
 /** Moodle removes these characters from a folder's name. */

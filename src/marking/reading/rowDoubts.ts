@@ -4,7 +4,7 @@ import { looksLikeLink } from '../../runs/links/findLinks.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import * as texts from '../doubtTexts.ts'
 import type { Column, Columns } from './columns.ts'
-import { explanationIn } from './explanation.ts'
+import { explanationIn, hasOtherAddress } from './explanation.ts'
 import type { Row } from './findTable.ts'
 import {
   asksForExplanation,
@@ -57,13 +57,18 @@ function statusOf(cells: Row, allColumns: readonly Column[]): string {
     .trim()
 }
 
-/** Moodle's worksheet does not show attachments, so any answer that a row lacks may be in one. */
-export function doubtAttachments(submission: Submission, { rows, columns }: ClassTable): Submission {
+/** Whether Moodle's status says that the student handed something in. */
+export function hasSubmitted(submission: Submission, { rows, columns }: ClassTable): boolean {
   const cells = rows.find(({ row }) => row === submission.row)?.cells ?? []
-  const isAbsent = submission.links.length === 0 && NOTHING_SUBMITTED.test(normalize(statusOf(cells, columns)))
-  // Any other doubt already leaves those marks empty.
-  if (isAbsent || submission.doubts.length > 0) return submission
-  return { ...submission, doubts: [{ when: 'unattempted', why: texts.mayBeAttached }] }
+  return !NOTHING_SUBMITTED.test(normalize(statusOf(cells, columns)))
+}
+
+/** Moodle's worksheet does not show attachments, so any answer that a row lacks may be in one. */
+export function doubtAttachments(submission: Submission, table: ClassTable): Submission {
+  const isAbsent = submission.links.length === 0 && !hasSubmitted(submission, table)
+  // Any other doubt already leaves those marks empty, whatever was assigned.
+  if (isAbsent || submission.doubts.some(({ when }) => when !== 'missing')) return submission
+  return { ...submission, doubts: [...submission.doubts, { when: 'unattempted', why: texts.mayBeAttached }] }
 }
 
 /** A link without a name may continue the row above it, or belong to a student who seems to have handed in nothing. */
@@ -73,12 +78,24 @@ export function doubtUnnamedLinks(submissions: readonly Submission[]): Submissio
   return submissions.map((submission, index) => {
     const next = submissions[index + 1]
     const rows = submission.links.length === 0 ? unnamed : next && isUnnamed(next) ? [next.row] : []
-    if (submission.name === '' || rows.length === 0) return submission
-    return {
-      ...submission,
-      doubts: [...submission.doubts, { when: 'unattempted', why: texts.unnamedLinkNearby(rows) }],
-    }
+    const doubts: Doubt[] = [
+      ...(rows.length > 0 ? [{ when: 'unattempted', why: texts.unnamedLinkNearby(rows) } as const] : []),
+      ...(next?.name === '' && next.hasAddress && next.links.length === 0
+        ? [{ when: 'missing', why: texts.unnamedLinkNearby([next.row]) } as const]
+        : []),
+    ]
+    return submission.name === '' ? submission : { ...submission, doubts: [...submission.doubts, ...doubts] }
   })
+}
+
+/** An address that is no run may lead to an answer that the student seems to lack, such as an uploaded program. */
+export function findOtherAddresses(cells: Row, searched: readonly Column[], { links }: Columns): Doubt[] {
+  return searched
+    .filter(({ index }) => hasOtherAddress(cells[index] ?? ''))
+    .map((column) => ({
+      when: 'missing',
+      why: links.some(({ index }) => index === column.index) ? texts.otherAddress : texts.addressInColumn(column),
+    }))
 }
 
 /** Returns the doubts about links that the student may have handed in, but that are not in the row. */

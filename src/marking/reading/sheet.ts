@@ -1,13 +1,15 @@
 // Reads one sheet of a workbook as text, with the addresses behind its cells (ECMA-376, part 1, sections 18.3.1.4 and
 // 18.3.1.47).
 import { findLinks, looksLikeLink } from '../../runs/links/findLinks.ts'
-import { MAX_ROWS, type Row } from './findTable.ts'
+import { isFilled, MAX_ROWS, type Row } from './findTable.ts'
 import { type DateSystem, formatNumber } from './numberFormats.ts'
 import { type Attributes, readXml, relationshipIdOf, type XmlHandler } from './readXml.ts'
 import type { ZipEntry } from './unzip.ts'
 
 /** Columns A to ZZ. */
 const MAX_COLUMNS = 702
+/** No spreadsheet has more rows. */
+const LAST_ROW = 1_048_576
 
 /** The first argument of a formula such as `HYPERLINK("…","My run")`. A long address is cut into strings joined by `&`. */
 const HYPERLINK_FORMULA = /^HYPERLINK\(\s*((?:"[^"]*"\s*&?\s*)+)/i
@@ -23,14 +25,19 @@ export interface SheetContext {
 }
 
 export interface SheetContent {
-  /** An empty row has no cells, so that a stray value far below the table costs little. */
+  /**
+   * An empty row has no cells, so that a stray value far below the table costs little. A sheet with too many filled rows
+   * ends with the first that is over the limit.
+   */
   readonly rows: readonly Row[]
-  /** The address of the first value that was too far from the top left corner to be read, or null. */
+  /** The address of the first value that was too far to the right to be read, or null. */
   readonly droppedCell: string | null
 }
 
 export async function readSheet(file: ZipEntry | undefined, context: SheetContext): Promise<SheetContent> {
-  const rows: string[][] = []
+  /** By index. */
+  const rows = new Map<number, string[]>()
+  const filledRows = new Set<number>()
   const inlineText = createTextReader()
   let droppedCell: string | null = null
   // A row or a cell that gives no address follows the previous one.
@@ -50,13 +57,16 @@ export async function readSheet(file: ZipEntry | undefined, context: SheetContex
     const text = withTarget(shown, target)
     if (text === '') return
     const column = parseAddress(lastAddress).column + cellsSince
-    if (rowNumber > MAX_ROWS || column >= MAX_COLUMNS) {
+    if (!(rowNumber <= LAST_ROW)) throw new RangeError('The sheet has a row past the last one.')
+    if (rowNumber > MAX_ROWS && (filledRows.size > MAX_ROWS || !isFilled(text))) return
+    if (column >= MAX_COLUMNS) {
       droppedCell ??= cell.r ?? String(rowNumber)
       return
     }
-    const cells = rows[rowNumber - 1] ?? []
+    const cells = rows.get(rowNumber - 1) ?? []
     cells[column] = text
-    rows[rowNumber - 1] = cells
+    rows.set(rowNumber - 1, cells)
+    if (isFilled(text)) filledRows.add(rowNumber)
   }
 
   /** Excel stores the part after “#” separately, as the location. `ref` is a cell such as B2, or a range such as B2:C4. */
@@ -64,7 +74,9 @@ export async function readSheet(file: ZipEntry | undefined, context: SheetContex
     const target = (context.targets.get(relationshipIdOf(attributes)) ?? '') + (location ? `#${location}` : '')
     const [first = '', last = first] = ref.split(':')
     const [from, to] = [parseAddress(first), parseAddress(last)]
-    for (const cells of rows.slice(from.row, to.row + 1))
+    const indexes =
+      from.row === to.row ? [from.row] : [...rows.keys()].filter((row) => row >= from.row && row <= to.row)
+    for (const cells of indexes.map((index) => rows.get(index)))
       cells?.forEach((text, column) => {
         if (column >= from.column && column <= to.column) cells[column] = withTarget(text, target)
       })
@@ -92,9 +104,10 @@ export async function readSheet(file: ZipEntry | undefined, context: SheetContex
       else inlineText.close(element, text)
     },
   })
-  const width = rows.reduce((widest, { length }) => Math.max(widest, length), 0)
+  const width = [...rows.values()].reduce((widest, { length }) => Math.max(widest, length), 0)
   const fill = (cells?: Row) => (cells ? Array.from({ length: width }, (_, column) => cells[column] ?? '') : [])
-  return { rows: Array.from(rows, fill), droppedCell }
+  const length = Math.max(-1, ...rows.keys()) + 1
+  return { rows: Array.from({ length }, (_, index) => fill(rows.get(index))), droppedCell }
 }
 
 /** Returns the texts that the cells of all sheets refer to by their index. */

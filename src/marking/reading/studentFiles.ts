@@ -8,12 +8,12 @@ import { loadPatternOf } from '../../runs/patternOfRun.ts'
 import { answeredExercise } from '../../runs/subjects/blankPageRun.ts'
 import type { Run } from '../../sim/run.ts'
 import * as texts from '../doubtTexts.ts'
-import { explanationIn } from './explanation.ts'
+import { ANY_URL, explanationIn, explanationOf } from './explanation.ts'
 import { readHtml } from './html.ts'
 import { type FileContext, matchExercise } from './matchExercise.ts'
 import type { StudentFile, StudentFolder } from './studentFolders.ts'
 import type { Doubt, Submission, SubmittedLink } from './submission.ts'
-import { ANY_URL, hashesIn, MAX_LINKS_PER_CELL } from './submissions.ts'
+import { hashesIn, MAX_LINKS_PER_CELL } from './submissions.ts'
 
 /** What was found in one file. */
 interface Content {
@@ -43,7 +43,7 @@ export async function readStudentFiles(
     ...files.filter((file) => SOURCE_FILE.test(file.name)).map((file) => readQuotedLinks(file, context)),
   ])
   const written = contents.flatMap(({ text }) => text ?? [])
-  const explanation = written.map(explanationIn).filter(Boolean).join('\n\n')
+  const explanation = explanationOf(written)
   const links = contents.flatMap(({ text = '', links = [] }) => [...findLinks(text, MAX_LINKS_PER_CELL), ...links])
   const distinctLinks = [...new Map(links.map((link) => [JSON.stringify({ ...link, file: '' }), link])).values()]
   const doubts = contents.flatMap((content) => content.doubts ?? [])
@@ -55,8 +55,11 @@ export async function readStudentFiles(
     name,
     id: number && `Participant ${number}`,
     otherIds: [],
+    identifiers: [],
     keys: [`folder ${name} ${number}`],
     explanation,
+    written,
+    otherCells: [],
     links: distinctLinks.slice(0, MAX_LINKS_PER_CELL),
     hashes: written.flatMap(hashesIn),
     hasAddress: ANY_URL.test(explanation),

@@ -1,6 +1,5 @@
 // What the readers of tables, lists and folders return.
 import type { ExtractedLink } from '../../runs/links/findLinks.ts'
-import type { LocalizedText } from '../../text/localizedText.ts'
 import type { Advice } from '../texts.ts'
 import type { Column, Columns } from './columns.ts'
 import type { Row } from './findTable.ts'
@@ -12,13 +11,14 @@ export interface Doubt {
    * - `always`: all of them;
    * - `unsolved`: those that do not have full marks;
    * - `unattempted`: those for which nothing was found, or only the untouched link of the assignment;
+   * - `missing`: the same, unless another of the student's rows has an attempt;
    * - `program-fails`: the exercises for which a program was found, but none that passes;
    * - `marks-differ`: the exercises for which programs with different marks were found.
    */
-  readonly when: 'always' | 'unsolved' | 'unattempted' | 'program-fails' | 'marks-differ'
+  readonly when: 'always' | 'unsolved' | 'unattempted' | 'missing' | 'program-fails' | 'marks-differ'
   /** Narrows the doubt to one item, or to the items of one pattern. */
   readonly only?: string
-  readonly why: LocalizedText
+  readonly why: Advice
   /** Set if reading the class again with the list of assigned items may remove the doubt. */
   readonly needsAssignment?: true
 }
@@ -36,8 +36,14 @@ export interface Submission {
   readonly id: string
   /** The student’s other identifiers, such as Moodle’s participant number. */
   readonly otherIds: readonly string[]
+  /** The cell of each column that identifies students, or '' if it is blank. */
+  readonly identifiers: readonly string[]
   /** What the student wrote besides the links, as plain text. */
   readonly explanation: string
+  /** The texts that the explanation was taken from. */
+  readonly written: readonly string[]
+  /** The cells that were read neither as links nor as explanations but may be work, each after its heading. */
+  readonly otherCells: readonly string[]
   readonly links: readonly SubmittedLink[]
   /** Trace hashes that were handed in beside the links. */
   readonly hashes: readonly string[]

@@ -3,16 +3,16 @@
 
 import { findLinks, looksLikeLink } from '../../runs/links/findLinks.ts'
 import { maskFreeText } from '../../runs/links/freeText.ts'
-import { mayBeTeachers } from '../doubtTexts.ts'
+import { mayBeTeachers, otherAddress } from '../doubtTexts.ts'
 import { InputError } from '../inputError.ts'
 import * as texts from '../texts.ts'
-import { type Column, type ColumnChoice, type Columns, chooseColumns, isBlank } from './columns.ts'
-import { explanationIn } from './explanation.ts'
+import { type ChosenColumns, type Column, type ColumnChoice, chooseColumns, isBlank } from './columns.ts'
+import { ANY_URL, explanationOf, hasOtherAddress } from './explanation.ts'
 import { findTable, findTableInSheet, holdsAttempt, isFilled, MAX_ROWS, type Row, type Table } from './findTable.ts'
 import { hashesAfterLink, hashesInColumn, withoutHashes } from './hashes.ts'
 import { normalize } from './headings.ts'
 import { isSentence } from './isSentence.ts'
-import { doubtUnnamedLinks, findLostLinks, readStatus } from './rowDoubts.ts'
+import { doubtUnnamedLinks, findLostLinks, findOtherAddresses, readStatus } from './rowDoubts.ts'
 import type { Submission, Submissions } from './submission.ts'
 import { indexOfHeading, isWorksheet, participantNumberOf } from './worksheet.ts'
 
@@ -23,7 +23,6 @@ const MAX_PIECES = 200
  * as it does in an HTML anchor.
  */
 export const MAX_LINKS_PER_CELL = 500
-export const ANY_URL = /https?:\/\/|\bwww\./i
 /**
  * Matches the start of another URL. Unlike `ANY_URL`, it never matches within a link's notes, where spaces and slashes
  * are encoded.
@@ -33,6 +32,9 @@ const NEXT_URL = /https?(?::\/\/|%(?:25)*3A)|(?:#|%23)\/|\swww\./i
 /** Matches the label of a row that sums up the class, such as the last row of a Moodle quiz's grades. */
 const SUMMARY_LABEL =
   /^(?:(?:grand |sous |sub ?)?tota(?:l|ls|ux)|(?:overall |group |class )?(?:average|mean)|moyenne|somme|sum|gesamt)(?: (?:generale?|globale|du groupe|de la classe|students?|etudiants?|\d+))*$/
+
+/** Matches a cell that an export adds: a score, a duration such as "5 mins 3 secs", or a date with its time. */
+const FIGURE_OR_DATE = /^(?:\P{L}*|(?:\d+ \p{L}+ ?)+|.{0,40}\d:\d\d.{0,12})$/u
 
 /** `file` is the text of a file, or the cells of a spreadsheet. */
 export function readSubmissions(file: string | readonly Row[], choice: ColumnChoice = {}): Submissions {
@@ -88,9 +90,10 @@ function fromTable({ separator, rows, headingIndex, isGuess }: Table, choice: Co
   const body = filledRows.filter((row) => !summaries.includes(row))
   const headingRow = headingIndex + 1
   const rowsBelowHeadings = body.filter(({ row }) => row > headingRow).map(({ cells }) => cells)
-  const { columns, all, suspects, warnings } = chooseColumns(headings, rowsBelowHeadings, choice)
+  const chosen = chooseColumns(headings, rowsBelowHeadings, choice)
+  const { columns, all, warnings } = chosen
   const submissions = body.map(({ row, cells }) => ({
-    ...fromCells(row, cells, columns, all, suspects),
+    ...fromCells(row, cells, chosen),
     // A row above the headings does not follow the columns, but a link in it must still be reported.
     ...(row < headingRow && linksIn(cells)),
   }))
@@ -108,30 +111,30 @@ function fromTable({ separator, rows, headingIndex, isGuess }: Table, choice: Co
   }
 }
 
-function fromCells(
-  row: number,
-  cells: readonly string[],
-  columns: Columns,
-  allColumns: readonly Column[],
-  suspects: readonly Column[],
-): Submission {
+function fromCells(row: number, cells: Row, { columns, all, suspects, searched, unread }: ChosenColumns): Submission {
   const cell = (column: Column | null) => (column && cells[column.index]) ?? ''
-  const id = isBlank(cell(columns.id)) ? '' : normalizeSpace(cell(columns.id))
+  const identifiers = [columns.id, ...columns.otherIds]
+    .map(cell)
+    .map((text) => (isBlank(text) ? '' : normalizeSpace(text)))
+  const [id = '', ...otherIds] = identifiers
   const answers = columns.links.map(cell)
-  const written = [...columns.links, ...columns.explanations].sort((a, b) => a.index - b.index)
+  const written = [...columns.links, ...columns.explanations].sort((a, b) => a.index - b.index).map(cell)
   const notIgnored = cells.filter((_, index) => !columns.ignored.some((column) => column.index === index))
-  const { submissionStatus, doubts } = readStatus(cells, allColumns)
-  const participant = isWorksheet(allColumns) ? participantNumberOf(cells, allColumns) : ''
-  const submittedAt = cells[indexOfHeading(allColumns, 'submitted')]
+  const { submissionStatus, doubts } = readStatus(cells, all)
+  const participant = isWorksheet(all) ? participantNumberOf(cells, all) : ''
+  const submittedAt = cells[indexOfHeading(all, 'submitted')]
+  const lostLinks = findLostLinks(cells, columns)
   return {
     row,
     name: joinNames(columns.names.map(cell)) || id,
     id,
-    otherIds: columns.otherIds
-      .map(cell)
-      .filter((text) => !isBlank(text))
-      .map(normalizeSpace),
-    explanation: written.map(cell).map(explanationIn).filter(Boolean).join('\n\n'),
+    otherIds: otherIds.filter((text) => text !== ''),
+    identifiers,
+    explanation: explanationOf(written),
+    written,
+    otherCells: (participant ? [] : unread)
+      .filter((column) => !FIGURE_OR_DATE.test(cell(column).trim()))
+      .map((column) => `[${texts.shortHeading(column) || column.letter}] ${cell(column).trim()}`),
     links: linksIn(answers).links,
     hasAddress: notIgnored.some((text) => ANY_URL.test(text)),
     hashes: [...answers.flatMap(hashesIn), ...columns.hashes.map(cell).flatMap(hashesInColumn)],
@@ -140,7 +143,8 @@ function fromCells(
     ...(submittedAt && { submittedAt }),
     doubts: [
       ...doubts,
-      ...findLostLinks(cells, columns),
+      ...lostLinks,
+      ...(lostLinks.some(({ why }) => why === otherAddress) ? [] : findOtherAddresses(cells, searched, columns)),
       ...(suspects.map(cell).some(holdsAttempt) ? [{ when: 'always', why: mayBeTeachers } as const] : []),
     ],
     keys: [participant ? `participant ${participant}` : `row ${row}`],
@@ -180,17 +184,21 @@ function fromLines(lines: readonly string[]): Submission[] {
 function fromLine(row: number, text: string): Submission {
   const { before, after } = splitAroundLinks(text)
   const isExplained = nameIn(before) !== '' || isSentence(withoutHashes(after))
+  const written = isExplained ? [text.slice(before.length)] : []
   return {
     row,
     name: nameIn(isExplained ? before : withoutHashes(after)),
     id: '',
     otherIds: [],
-    explanation: isExplained ? explanationIn(text.slice(before.length)) : '',
+    identifiers: [],
+    explanation: explanationOf(written),
+    written,
+    otherCells: [],
     ...linksIn([text]),
     hashes: hashesIn(text),
     files: [],
     submissionStatus: '',
-    doubts: [],
+    doubts: hasOtherAddress(text) ? [{ when: 'missing', why: otherAddress }] : [],
     keys: [`line ${row}`],
   }
 }

@@ -93,12 +93,14 @@ test.describe('in French with the dark theme', () => {
     await page.getByRole('button', { name: 'Choisir un fichier' }).press('Enter')
     await (await chooser).setFiles({ name: 'classe.xlsx', mimeType: 'application/zip', buffer: Buffer.from(workbook) })
     const zoe = page.getByRole('row', { name: /Zoé Martin/ })
+    await page.getByRole('combobox', { name: 'Feuille' }).selectOption('Groupe A')
     await page.getByRole('checkbox', { name: /deux leaders/ }).press('Space')
     await expect(zoe).toContainText('1 / 1')
 
     await page.getByText('Ajouter un défi ou un exercice').click()
     await page.getByRole('combobox', { name: 'Pattern' }).selectOption('rate-limiter')
     await page.getByRole('checkbox', { name: 'Seau à jetons', exact: true }).first().check()
+    await page.getByRole('checkbox', { name: 'Compter 0 pour les réponses manquantes' }).press('Space')
     await expect(zoe).toContainText('1 / 2')
     // The browser may have translated the page.
     await page.getByRole('option', { name: 'Groupe B' }).evaluate((option) => option.replaceChildren('Group B'))
@@ -135,6 +137,7 @@ test('rows are shown as they are ready, saved entries at once, and an unjudged a
   )
   await page.getByRole('checkbox', { name: /two leaders/ }).check()
   await page.getByRole('checkbox', { name: 'Token bucket' }).check()
+  await page.getByRole('checkbox', { name: 'Count missing answers as 0' }).check()
   await expect(bob).toContainText('1 / 2')
   await expect(ada).toContainText('being marked')
   await expect(page.getByText('1 of 2 rows ready')).toBeVisible()

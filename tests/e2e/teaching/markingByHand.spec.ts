@@ -3,13 +3,15 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { csvFormatRows, csvParse } from 'd3-dsv'
-import { buildArchive } from '../../tools/workbook.ts'
+import { buildArchive, buildWorkbook } from '../../tools/workbook.ts'
 import { audit } from '../support/audit.ts'
 import { dropFile } from '../support/dropFile.ts'
 import { expect, test } from '../support/fixtures.ts'
 
 const CHALLENGE = 'https://example.edu/#/leader-election?challenge=two-leaders'
 const SOLUTION = `${CHALLENGE}&do=partition+n1,n2+%7C+n3,n4,n5+at+1234ms&end`
+
+const MISSING_AS_ZERO = 'Count missing answers as 0'
 
 const FILES = {
   'Ada King_11_assignsubmission_onlinetext/onlinetext.html': `<p><a href="${SOLUTION.replaceAll('&', '&amp;amp;')}">My run</a></p>`,
@@ -62,6 +64,7 @@ test('from Moodle’s two downloads to its two uploads, a stray link costs nothi
   await expect(page.getByRole('row', { name: /^Ada King/ })).not.toContainText(/\d \/ \d/)
 
   await tick(page, /two leaders/)
+  await tick(page, MISSING_AS_ZERO)
   await expect(page.getByText(/keep the grade .* Bob Kahn \(15.00 in Moodle, 0 here\)/)).toBeVisible()
   await expect(page.getByText(/submitted again .* Dee Ray \(4.00 in Moodle, 20 here\)/)).toBeVisible()
   await expect(page.getByRole('checkbox', { description: /attempted by 1$/, checked: false })).toBeVisible()
@@ -75,6 +78,56 @@ test('from Moodle’s two downloads to its two uploads, a stray link costs nothi
   await tick(page, 'Replace with 10, Bob Kahn')
   expect(await uploaded('Download the feedback')).toEqual(['Bob Kahn: 10', 'Cy Young: 0'])
   expect(await uploaded('Download for Moodle')).toContain('Bob Kahn: 10')
+})
+
+test('an answer that was not found is no zero until the teacher says so, and a student has one total', async ({
+  page,
+}) => {
+  const failure = `${CHALLENGE}&do=crash+n1+at+1s&end`
+  const headings = ['Name', 'Email', 'Link', 'Extra']
+  const workbook = buildWorkbook({
+    Monday: [
+      headings,
+      ['Ada King', 'ada@example.edu', SOLUTION, ''],
+      ['Bob Kahn', 'bob@example.edu', '', 'sent by post'],
+      ['Cy Young', 'cy@example.edu', failure, ''],
+      ['Young Cy', 'cy@example.edu', SOLUTION, ''],
+    ],
+    Late: [headings, ['Dee Ray', 'dee@example.edu', SOLUTION, ''], ['Eve Hart', 'eve@example.edu', '', '']],
+  })
+  const file = { ...ARCHIVE, name: 'class.xlsx', buffer: Buffer.from(workbook) }
+  const sheet = page.getByRole('combobox', { name: 'Sheet' })
+  const missing = page.getByRole('region', { name: '1 answer is missing.' })
+  const totals = async () =>
+    csvParse((await download(page, 'Download names and marks')).slice(1)).map((row) => Object.values(row)[1])
+  await page.goto('./#/marking')
+  await choose(page, 'Choose a file', [file])
+  await expect(page.getByText('Several sheets hold answers: “Monday”, “Late”.')).toBeVisible()
+  await expect(page.getByRole('row')).toHaveCount(0)
+  await sheet.selectOption('Monday')
+  await tick(page, /two leaders/)
+  await expect(missing).toContainText(/Bob Kahn.*two leaders.*sent by post/)
+  await expect(page.getByRole('row', { name: /^Bob Kahn/ })).toContainText('Missing answer')
+  await expect(page.getByText('1 student to mark by hand')).toBeVisible()
+  await expect(page.getByRole('row', { name: /^Cy Young/ })).toContainText('see row 5')
+  await expect(page.getByRole('row', { name: /^Young Cy/ })).toContainText('Row 5')
+  await audit(page, 'missing answers')
+  expect(await totals()).toEqual(['1', '', '', ''])
+
+  await tick(page, MISSING_AS_ZERO)
+  await page.getByRole('button', { name: /^Adjust .* Young Cy/ }).click()
+  await page.getByRole('textbox', { name: /two leaders.*Young Cy/ }).fill('0.5')
+  await page.getByRole('textbox', { name: 'Comment' }).fill('Second try.')
+  await expect(page.getByRole('row', { name: /^Cy Young/ })).toContainText('Second try.')
+  expect(await totals()).toEqual(['1', '0', '0.5', '0.5'])
+
+  await sheet.selectOption('Late')
+  await expect(page.getByRole('row', { name: /^Eve Hart/ })).toContainText('0 / 1')
+  await choose(page, 'Choose another file', [textFile('next.txt', `Fay Lin ${SOLUTION}\nGus Poe`)])
+  await download(page, 'Save and continue')
+  await expect(page.getByRole('row', { name: /^Gus Poe/ })).toBeVisible()
+  await tick(page, /two leaders/)
+  await expect(missing.getByRole('checkbox')).not.toBeChecked()
 })
 
 test('a teacher adjusts marks, marks explanations and comments, and Moodle’s feedback is kept', async ({ page }) => {
@@ -151,7 +204,8 @@ test('unsaved marking is not lost without a warning, and a saved one opens again
   await choose(page, 'Choose another file', 'tests/compat/files/marking-unlisted.json')
   await expect(page.getByRole('row', { name: /^Ada King/ })).toContainText(/3 \/ 4.*With a comment/)
   await expect(page.getByRole('row', { name: /^Bob Kahn/ })).toContainText('1.5 / 4')
-  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(2)
+  await expect(page.getByRole('checkbox', { name: MISSING_AS_ZERO })).toBeChecked()
+  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(3)
 })
 
 test('the extracted folder is read, and attached programs are graded by requirement @exhaustive', async ({
@@ -202,7 +256,7 @@ test('marking follows a new weight and a newer worksheet, and a resubmission is 
   await choose(page, 'Choose a file', [worksheet(`${CHALLENGE}&do=crash+n1+at+1s&end`)])
   await tick(page, /two leaders/)
   await expect(ada).toBeInViewport()
-  await page.getByRole('button', { name: 'Ada King', exact: true }).click()
+  await page.getByRole('button', { name: /^Ada King/ }).click()
   await expect(ada).toBeFocused()
   await page.getByRole('checkbox', { name: 'There are no attachments' }).check()
   await expect(ada).toContainText('0 / 20')

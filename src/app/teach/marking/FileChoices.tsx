@@ -1,4 +1,5 @@
 // Shows how the file was read, and lets the teacher choose another sheet or other columns.
+import type { MouseEvent } from 'react'
 import { describeColumns } from '../../../marking/describeColumns.ts'
 import type { ClassFile } from '../../../marking/reading/classFile.ts'
 import type { Column } from '../../../marking/reading/columns.ts'
@@ -20,9 +21,15 @@ export function FileChoices({ file }: { readonly file: ClassFile }) {
   const text = useText()
   const texts = useTexts(markingTexts)
   const isTableAlone = useMarking((marking) => !marking.source?.folder)
-  const hasGuessed = file.warnings.some((warning) => warning.choice && warning !== worksheetAlone)
+  const hasGuessed = file.warnings.some(({ choice }) => choice === 'name' || choice === 'link')
   return (
     <section className={css.reading} aria-label={texts.columnsRead}>
+      {file.sheets.length > 1 && (
+        <div className={css.question} data-settled={!file.sheetRequired}>
+          {file.sheetRequired && <span role="status">{text(file.sheetRequired)}</span>}
+          <SheetChoice file={file} />
+        </div>
+      )}
       {file.warnings
         .filter((warning) => warning !== worksheetAlone)
         .map((warning) => (
@@ -32,7 +39,7 @@ export function FileChoices({ file }: { readonly file: ClassFile }) {
           </p>
         ))}
       {isTableAlone && file.table && isWorksheet(file.table.columns) && <Attachments />}
-      <ReadingDetails file={file} isTableAlone={isTableAlone} hasGuessed={hasGuessed} />
+      {!file.sheetRequired && <ReadingDetails file={file} isTableAlone={isTableAlone} hasGuessed={hasGuessed} />}
     </section>
   )
 }
@@ -42,7 +49,7 @@ function Attachments() {
   const texts = useTexts(markingTexts)
   const noAttachments = useMarking((marking) => marking.choice.noAttachments ?? false)
   return (
-    <div className={css.attachments} data-settled={noAttachments}>
+    <div className={css.question} data-settled={noAttachments}>
       <span>{texts.attachmentsUnknown}</span>
       <ChooseButton onChoose={addFiles}>{texts.addArchive}</ChooseButton>
       <label className={css.inline}>
@@ -67,27 +74,10 @@ interface ReadingDetailsProps {
 function ReadingDetails({ file, isTableAlone, hasGuessed }: ReadingDetailsProps) {
   const text = useText()
   const texts = useTexts(markingTexts)
-  const hasChosen = useMarking(({ choice }) => Boolean(choice.sheet ?? choice.names ?? choice.links))
+  const hasChosen = useMarking(({ choice }) => Boolean(choice.names ?? choice.links))
   return (
     <details className={css.details} open={hasGuessed || hasChosen}>
       <summary>{texts.columnsRead}</summary>
-      {isTableAlone && file.sheets.length > 1 && (
-        <label className={css.inline}>
-          {texts.sheet}
-          <select
-            className={controls.select}
-            autoComplete="off"
-            value={file.sheet ?? ''}
-            onChange={(event) => chooseInFile({ sheet: event.target.value })}
-          >
-            {file.sheets.map((name) => (
-              <option key={name} value={name}>
-                {name}
-              </option>
-            ))}
-          </select>
-        </label>
-      )}
       <ul className={css.columnList}>
         {describeColumns(file).map((line) => (
           <li key={line.en}>{text(line)}</li>
@@ -104,9 +94,32 @@ function ReadingDetails({ file, isTableAlone, hasGuessed }: ReadingDetailsProps)
   )
 }
 
+function SheetChoice({ file }: { readonly file: ClassFile }) {
+  const texts = useTexts(markingTexts)
+  return (
+    <label className={css.inline}>
+      {texts.sheet}
+      <select
+        className={controls.select}
+        autoComplete="off"
+        value={file.sheet ?? ''}
+        onChange={(event) => chooseInFile({ sheet: event.target.value })}
+      >
+        {file.sheet === null && <option value="">{texts.chooseSheet}</option>}
+        {file.sheets.map((name) => (
+          <option key={name} value={name}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
+}
+
 /** With no box checked, the columns are guessed again. */
 function ColumnChoice({ file, content }: { readonly file: ClassFile; readonly content: 'names' | 'links' }) {
   const text = useText()
+  const texts = useTexts(markingTexts)
   const choice = useMarking((marking) => marking.choice)
   const chosen = choice[content] ?? file.columns?.[content].map(({ letter }) => letter) ?? []
   const columns = file.table?.columns ?? UNNAMED_COLUMNS
@@ -116,6 +129,12 @@ function ColumnChoice({ file, content }: { readonly file: ClassFile; readonly co
       .map(({ letter }) => letter)
       .filter((letter) => chosen.includes(letter) !== (letter === toggled))
     chooseInFile({ ...choice, [content]: letters })
+  }
+
+  function confirm(event: MouseEvent<HTMLButtonElement>): void {
+    // The button is about to disappear.
+    event.currentTarget.parentElement?.querySelector('input')?.focus()
+    chooseInFile({ ...choice, links: chosen })
   }
 
   return (
@@ -132,6 +151,11 @@ function ColumnChoice({ file, content }: { readonly file: ClassFile; readonly co
           <span>{text(listColumns([column]))}</span>
         </label>
       ))}
+      {content === 'links' && !choice.links?.length && chosen.length > 0 && (
+        <button type="button" className={controls.link} onClick={confirm}>
+          {texts.confirmLinkColumns}
+        </button>
+      )}
     </fieldset>
   )
 }

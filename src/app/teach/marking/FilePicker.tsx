@@ -66,7 +66,7 @@ export function FilePicker() {
 function Status() {
   const texts = useTexts(markingTexts)
   const phase = useMarking((marking) => marking.phase)
-  const students = useMarking((marking) => marking.marks?.students)
+  const students = useMarking(({ file, marks }) => (file?.sheetRequired ? undefined : marks?.students))
   const total = useMarking((marking) => marking.file?.submissions.length ?? 0)
   const isUnsaved = useMarking((marking) => marking.isUnsaved)
   const unjudged = students?.filter(hasUnjudgedAnswer).length ?? 0

@@ -20,6 +20,7 @@ export function MarkingPage() {
   const file = useMarking((marking) => marking.file)
   const marks = useMarking((marking) => marking.marks)
   const error = useMarking((marking) => marking.error)
+  const isRead = file !== null && !file.sheetRequired
   return (
     <Page title={m.page.markHomework} className={css.page}>
       {!file && (
@@ -37,8 +38,8 @@ export function MarkingPage() {
         </p>
       )}
       {file && <FileChoices file={file} />}
-      {file && marks && <Assignment marks={marks} />}
-      {file && marks && <Results file={file} marks={marks} />}
+      {isRead && marks && <Assignment marks={marks} />}
+      {isRead && marks && <Results file={file} marks={marks} />}
       <UnsavedDialog />
     </Page>
   )

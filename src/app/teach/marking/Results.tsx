@@ -1,6 +1,5 @@
 // The table of results, and the files that can be downloaded from it.
 import { useId, useMemo, useRef } from 'react'
-import { adjustmentOf } from '../../../marking/adjustment.ts'
 import { writeFeedback } from '../../../marking/feedback.ts'
 import type { Marks } from '../../../marking/marks.ts'
 import { marksAsCsv, namesAndMarksAsCsv } from '../../../marking/marksAsCsv.ts'
@@ -10,6 +9,8 @@ import { totalPoints } from '../../../marking/points.ts'
 import type { ClassFile } from '../../../marking/reading/classFile.ts'
 import { findWorksheet } from '../../../marking/reading/worksheet.ts'
 import { scoreOf } from '../../../marking/score.ts'
+import { isFirstRow } from '../../../marking/student.ts'
+import { adjustmentOf, storedAdjustmentOf } from '../../../marking/studentAdjustment.ts'
 import { HEADINGS, noFeedbackColumn, noPoints } from '../../../marking/texts.ts'
 import { findTwins } from '../../../marking/twins.ts'
 import { Icon } from '../../../view/icons.tsx'
@@ -18,6 +19,7 @@ import { saveFile } from '../../ui/browser/saveFile.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import page from './MarkingPage.module.css'
+import { Missing } from './Missing.tsx'
 import { checkUnjudgedAgain, pointsOf, useMarking } from './markingStore.ts'
 import { PendingRow } from './PendingRow.tsx'
 import css from './Results.module.css'
@@ -35,6 +37,7 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
   const isComplete = useMarking((marking) => marking.phase === null)
   const typedPoints = useMarking((marking) => marking.typedPoints)
   const adjustments = useMarking((marking) => marking.adjustments)
+  const missingAsZero = useMarking((marking) => marking.missingAsZero)
   const items = useMarking((marking) => marking.items)
   const { language } = useMessages()
   const isAssigned = marks.challenges.length > 0
@@ -51,7 +54,7 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
   const scored = marks.students.flatMap((student) => {
     if (!isComplete || !points || isWorthless) return []
     const adjustment = adjustmentOf(student, adjustments)
-    const score = scoreOf(student, points, adjustment)
+    const score = scoreOf(student, points, missingAsZero, adjustment)
     return { row: student.row, name: student.name || texts.rowNumber(student.row), student, adjustment, score }
   })
   const outcomes = scored.flatMap(({ row, name, student, adjustment, score }) => {
@@ -62,7 +65,9 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
   const grades = worksheet && outcomes.length > 0 ? gradesUpload(worksheet, outcomes) : null
   const feedback = worksheet && grades && worksheet.feedbackIndex >= 0 ? feedbackUpload(worksheet, outcomes) : null
   const [gradesSummary, ...conflicts] = grades?.summary ?? []
-  const undecided = scored.filter(({ score }) => score.earned === null)
+  const people = scored.filter(({ student }) => isFirstRow(student))
+  const undecided = people.filter(({ score }) => score.needsMarking)
+  const decisions = points && isComplete && { points, missingAsZero, adjustments }
   const students = new Map(marks.students.map((student) => [student.row, student]))
 
   function checkAgain(): void {
@@ -80,12 +85,12 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
         <DownloadButton
           label={texts.downloadMarks}
           fileName={texts.marksFileName}
-          build={points && isComplete ? () => namesAndMarksAsCsv(marks.students, language, points, adjustments) : null}
+          build={decisions ? () => namesAndMarksAsCsv(marks.students, language, decisions) : null}
         />
         <DownloadButton
           label={texts.downloadResults}
           fileName={texts.resultsFileName}
-          build={points && isComplete ? () => marksAsCsv(marks, language, points, adjustments, pageUrl('')) : null}
+          build={decisions ? () => marksAsCsv(marks, language, decisions, pageUrl('')) : null}
         />
         {worksheet && worksheet.feedbackIndex >= 0 && (
           <DownloadButton
@@ -120,6 +125,7 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
           <span>{text(obstacle)}</span>
         </p>
       )}
+      <Missing scored={people} />
       {isComplete && <Unjudged students={marks.students} onCheck={checkAgain} />}
       {undecided.length > 0 && <Undecided students={undecided} />}
       {twins.size > 0 && <p className={page.hint}>{texts.twinsHelp}</p>}
@@ -142,12 +148,10 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
         <tbody>
           {file.submissions.map((submission) => {
             const student = students.get(submission.row)
-            const adjustment = adjustmentOf(submission, adjustments)
             return student ? (
               <StudentRow
                 key={submission.row}
                 student={student}
-                adjustment={adjustment}
                 twins={twins.get(student.row)}
                 challenges={marks.challenges}
                 points={points}
@@ -157,7 +161,7 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
               <PendingRow
                 key={submission.row}
                 submission={submission}
-                adjustment={adjustment}
+                adjustment={storedAdjustmentOf(submission, adjustments)}
                 hasGradeColumn={worksheet !== null}
               />
             )

@@ -1,7 +1,8 @@
 import { memo, useEffect, useRef, useState } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import { type Adjustment, clearOutdated, confirmOutdated } from '../../../marking/adjustment.ts'
 import { describeDoubts } from '../../../marking/doubts.ts'
-import { changedAfterMarking } from '../../../marking/doubtTexts.ts'
+import { changedAfterMarking, conflictingPoints } from '../../../marking/doubtTexts.ts'
 import { writeFeedback } from '../../../marking/feedback.ts'
 import { itemsOf } from '../../../marking/linkResult.ts'
 import { type MoodleGrade, moodleGradeOf } from '../../../marking/moodleGrade.ts'
@@ -9,7 +10,8 @@ import { hasFeedback } from '../../../marking/moodleWorksheet.ts'
 import { EXPLANATION, type Points } from '../../../marking/points.ts'
 import type { Worksheet } from '../../../marking/reading/worksheet.ts'
 import { scoreOf } from '../../../marking/score.ts'
-import type { Student } from '../../../marking/student.ts'
+import { listAttachments, ONLINE_TEXT, rowsOf, type Student } from '../../../marking/student.ts'
+import { adjustmentOf, type StudentAdjustment } from '../../../marking/studentAdjustment.ts'
 import { sameStudentIn } from '../../../marking/texts.ts'
 import type { Twins } from '../../../marking/twins.ts'
 import { Icon } from '../../../view/icons.tsx'
@@ -18,13 +20,12 @@ import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { AdjustmentForm, PointsField } from './AdjustmentForm.tsx'
 import { GradeDetails } from './GradeDetails.tsx'
-import { setAdjustment, useMarking } from './markingStore.ts'
+import { updateAdjustment, useMarking } from './markingStore.ts'
 import css from './Results.module.css'
 import { forgetReplay, isSameReplay, openReplay, type Replay, useReplay } from './replay.ts'
 import { StatusBadge } from './StatusBadge.tsx'
 import { markingTexts } from './texts.ts'
-
-const ONLINE_TEXT = 'onlinetext.html'
+import { usePartTitle } from './usePartTitle.ts'
 
 export function rowIdOf({ row }: Pick<Student, 'row'>): string {
   return `student-${row}`
@@ -32,7 +33,6 @@ export function rowIdOf({ row }: Pick<Student, 'row'>): string {
 
 interface Props {
   readonly student: Student
-  readonly adjustment: Adjustment
   readonly twins: Twins | undefined
   readonly challenges: readonly string[]
   /** Null while nothing is assigned, or the teacher's points are invalid. */
@@ -41,23 +41,16 @@ interface Props {
 }
 
 /** Memoised, so that typing in one row does not render the whole class again. */
-export const StudentRow = memo(function StudentRow({
-  student,
-  adjustment,
-  twins,
-  challenges,
-  points,
-  worksheet,
-}: Props) {
+export const StudentRow = memo(function StudentRow({ student, twins, challenges, points, worksheet }: Props) {
   const { language } = useMessages()
   const texts = useTexts(markingTexts)
   const items = useMarking((marking) => marking.items)
+  const missingAsZero = useMarking((marking) => marking.missingAsZero)
+  const adjustment = useAdjustment(student)
   const [isOpen, setOpen] = useState(false)
-  const { row, name, explanation, links, files } = student
-  const attachments = files
-    .map((file) => file.name)
-    .filter((file) => file !== ONLINE_TEXT && !links.some((link) => link.file === file))
-  const score = points && scoreOf(student, points, adjustment)
+  const { row, name, explanation, links } = student
+  const attachments = listAttachments(student)
+  const score = points && scoreOf(student, points, missingAsZero, adjustment)
   const explanationPart = score?.parts.find((part) => part.id === EXPLANATION)
   const isAdjusted = score?.parts.some((part) => part.isAdjusted && part !== explanationPart)
   const grade =
@@ -78,8 +71,8 @@ export const StudentRow = memo(function StudentRow({
               {links.length > 1 && <span>{` (${items.get(item)?.title[language] ?? item})`}</span>}
             </p>
           ))}
-          <Flags student={student} items={challenges} />
-          {score?.isOutdated && <OutdatedFlag student={student} adjustment={adjustment} />}
+          <Flags student={student} items={challenges} adjustment={adjustment} />
+          {score?.isOutdated && <OutdatedFlag student={student} />}
         </td>
         <td className={css.explanation}>
           <span>{explanation}</span>
@@ -99,7 +92,7 @@ export const StudentRow = memo(function StudentRow({
         <td className={css.number} data-label={texts.points}>
           {score &&
             (score.earned === null ? (
-              <small>{texts.markByHand}</small>
+              <small>{score.needsMarking ? texts.markByHand : texts.answerMissing}</small>
             ) : (
               <span>{texts.outOf(score.earned, score.maximum)}</span>
             ))}
@@ -119,9 +112,7 @@ export const StudentRow = memo(function StudentRow({
         </td>
         {worksheet && (
           <td className={css.number} data-label={texts.moodleGrade}>
-            {grade && (
-              <GradeCell student={student} adjustment={adjustment} grade={grade} maximum={worksheet.maximumGrade} />
-            )}
+            {grade && <GradeCell student={student} grade={grade} maximum={worksheet.maximumGrade} />}
           </td>
         )}
       </tr>
@@ -142,6 +133,17 @@ export const StudentRow = memo(function StudentRow({
   )
 })
 
+/** Follows only this student's entries. */
+function useAdjustment(student: Student): StudentAdjustment {
+  const keys = rowsOf(student).flatMap((row) => row.keys)
+  const own = useMarking(
+    useShallow(({ adjustments }) =>
+      Object.fromEntries(keys.flatMap((key) => (adjustments[key] ? [[key, adjustments[key]]] : []))),
+    ),
+  )
+  return adjustmentOf(student, own)
+}
+
 export function StudentHeading({ student }: { readonly student: Pick<Student, 'row' | 'name' | 'id' | 'otherIds'> }) {
   const texts = useTexts(markingTexts)
   const { row, name, id, otherIds } = student
@@ -149,22 +151,21 @@ export function StudentHeading({ student }: { readonly student: Pick<Student, 'r
   return (
     <th scope="row">
       <span>{name}</span>
-      <small>{identifiers.join(' · ') || texts.rowNumber(row)}</small>
+      <small>{[texts.rowNumber(row), ...identifiers].join(' · ')}</small>
     </th>
   )
 }
 
-interface GradeCellProps extends Pick<Props, 'student' | 'adjustment'> {
+interface GradeCellProps extends Pick<Props, 'student'> {
   readonly grade: MoodleGrade
   readonly maximum: number
 }
 
 /** The grade that Moodle will have, and the choice to replace one that it has already. */
-function GradeCell({ student, adjustment, grade, maximum }: GradeCellProps) {
+function GradeCell({ student, grade, maximum }: GradeCellProps) {
   const texts = useTexts(markingTexts)
   const { computed, earlier, isKept, isResubmitted } = grade
   if (computed === null) return <small>{texts.unchanged}</small>
-  const { replacedGrade: _, ...keeping } = adjustment
   return (
     <>
       <span>{isKept && earlier ? texts.keptGrade(earlier) : texts.outOf(computed, maximum)}</span>
@@ -176,7 +177,11 @@ function GradeCell({ student, adjustment, grade, maximum }: GradeCellProps) {
             autoComplete="off"
             aria-label={[texts.replaceGrade(computed), student.name || texts.rowNumber(student.row)].join(', ')}
             checked={!isKept}
-            onChange={() => setAdjustment(student, isKept ? { ...keeping, replacedGrade: earlier } : keeping)}
+            onChange={() =>
+              updateAdjustment(student, ({ replacedGrade: _, ...keeping }) =>
+                isKept ? { ...keeping, replacedGrade: earlier } : keeping,
+              )
+            }
           />
           <small>{texts.replaceGrade(computed)}</small>
         </label>
@@ -185,10 +190,19 @@ function GradeCell({ student, adjustment, grade, maximum }: GradeCellProps) {
   )
 }
 
+interface FlagsProps extends Pick<Props, 'student'> {
+  readonly items: readonly string[]
+  readonly adjustment: StudentAdjustment
+}
+
 /** The status of a draft or of late work, and the reasons to doubt the student's marks. */
-function Flags({ student, items }: { readonly student: Student; readonly items: readonly string[] }) {
+function Flags({ student, items, adjustment }: FlagsProps) {
   const text = useText()
+  const titleOf = usePartTitle()
   const doubts = describeDoubts(student, items)
+  const conflicts = Object.entries(adjustment.conflicts ?? {}).map(([id, entries]) =>
+    conflictingPoints(titleOf(id), entries),
+  )
   return (
     <>
       {student.submissionStatus !== '' && (
@@ -198,7 +212,7 @@ function Flags({ student, items }: { readonly student: Student; readonly items: 
         </p>
       )}
       {student.sameStudent && <p className={css.twins}>{text(sameStudentIn(student.sameStudent.rows))}</p>}
-      {doubts.map((why) => (
+      {[...doubts, ...conflicts].map((why) => (
         <p key={why.en} className={css.flag}>
           <Icon name="warning" size={16} />
           <span>{text(why)}</span>
@@ -209,14 +223,14 @@ function Flags({ student, items }: { readonly student: Student; readonly items: 
 }
 
 /** Asks the teacher whether what they entered still holds for the student's new answer. */
-function OutdatedFlag({ student, adjustment }: Pick<Props, 'student' | 'adjustment'>) {
+function OutdatedFlag({ student }: Pick<Props, 'student'>) {
   const text = useText()
   const texts = useTexts(markingTexts)
 
-  function settle(settled: Adjustment): void {
+  function settle(change: (adjustment: Adjustment, student: Student) => Adjustment): void {
     // The button that was pressed is about to disappear.
     document.getElementById(rowIdOf(student))?.focus()
-    setAdjustment(student, settled)
+    updateAdjustment(student, (adjustment) => change(adjustment, student))
   }
 
   return (
@@ -224,11 +238,11 @@ function OutdatedFlag({ student, adjustment }: Pick<Props, 'student' | 'adjustme
       <Icon name="warning" size={16} />
       <span>
         <span>{text(changedAfterMarking)}</span>{' '}
-        <button type="button" className={controls.link} onClick={() => settle(confirmOutdated(adjustment, student))}>
+        <button type="button" className={controls.link} onClick={() => settle(confirmOutdated)}>
           {texts.keepMarking}
         </button>
         {' · '}
-        <button type="button" className={controls.link} onClick={() => settle(clearOutdated(adjustment, student))}>
+        <button type="button" className={controls.link} onClick={() => settle(clearOutdated)}>
           {texts.clearMarking}
         </button>
       </span>

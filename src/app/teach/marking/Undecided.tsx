@@ -1,11 +1,10 @@
-// Names the students who have no grade yet, and leads to their rows.
+// Names the students whom the teacher has to mark, and leads to their rows.
 import { Fragment } from 'react'
 import type { Student } from '../../../marking/student.ts'
 import { Icon } from '../../../view/icons.tsx'
-import controls from '../../ui/components/controls.module.css'
 import { useTexts } from '../../ui/i18n/messages.ts'
 import page from './MarkingPage.module.css'
-import { rowIdOf } from './StudentRow.tsx'
+import { RowButton } from './RowButton.tsx'
 import { markingTexts } from './texts.ts'
 
 /** The next names appear as these students get their grades. */
@@ -21,19 +20,11 @@ export function Undecided({ students }: { readonly students: readonly Pick<Stude
         {students.slice(0, MAX_NAMES).map((student, index) => (
           <Fragment key={student.row}>
             <span>{index === 0 ? ' ' : ', '}</span>
-            <button type="button" className={controls.link} onClick={() => showRow(student)}>
-              {student.name}
-            </button>
+            <RowButton student={student} />
           </Fragment>
         ))}
         {students.length > MAX_NAMES && <span>{', …'}</span>}
       </span>
     </p>
   )
-}
-
-function showRow(student: Pick<Student, 'row'>): void {
-  const row = document.getElementById(rowIdOf(student))
-  row?.focus()
-  row?.scrollIntoView({ block: 'center' })
 }

@@ -1,7 +1,7 @@
 // The class that is being marked. It is personal data, so the browser never stores it: it lives in this store, and in a
 // file if the teacher saves one.
 import { create } from 'zustand'
-import { type Adjustment, type Adjustments, adjustmentOf, type Entries, enter } from '../../../marking/adjustment.ts'
+import { type Adjustment, type Adjustments, type Entries, enter } from '../../../marking/adjustment.ts'
 import { hasUnjudgedAnswer } from '../../../marking/doubts.ts'
 import { hasTimedOut } from '../../../marking/gradeAll.ts'
 import { InputError } from '../../../marking/inputError.ts'
@@ -12,6 +12,7 @@ import { DEFAULT_POINTS, EXPLANATION, type Points, parsePoints } from '../../../
 import type { ClassFile, FileChoice } from '../../../marking/reading/classFile.ts'
 import type { ClassSource } from '../../../marking/reading/classSource.ts'
 import type { Student } from '../../../marking/student.ts'
+import { changeAdjustment } from '../../../marking/studentAdjustment.ts'
 import type { Grade } from '../../../runs/grading/gradeResult.ts'
 import { browser } from '../../../session/navigation/browser.ts'
 import { MARKING_LINK } from '../../../session/navigation/router.ts'
@@ -46,6 +47,7 @@ function createEmptyState(): MarkingState {
     choice: {},
     assigned: [],
     typedPoints: {},
+    missingAsZero: false,
     adjustments: {},
     knownGrades: new Map(),
     isUnsaved: false,
@@ -113,7 +115,12 @@ export function readAgain(change: Partial<Pick<MarkingState, 'source' | 'choice'
 }
 
 export function declareNoAttachments(noAttachments: boolean): void {
-  void markAgain({ choice: { ...useMarking.getState().choice, noAttachments }, isUnsaved: true })
+  const choice = { ...useMarking.getState().choice, noAttachments }
+  void markAgain({ choice, missingAsZero: noAttachments, isUnsaved: true })
+}
+
+export function countMissingAsZero(missingAsZero: boolean): void {
+  useMarking.setState({ missingAsZero, isUnsaved: true })
 }
 
 export function assignItems(assigned: readonly string[], added?: Item): void {
@@ -136,14 +143,14 @@ export function setPoints(part: string, text: string): void {
 
 /** Merges the entries into what the teacher has entered for this student. */
 export function adjust(student: Student, entries: Entries): void {
-  const { adjustments, marks, typedPoints } = useMarking.getState()
+  const { marks, typedPoints } = useMarking.getState()
   const points = marks && pointsOf(marks.challenges, typedPoints)
-  if (points) setAdjustment(student, enter(adjustmentOf(student, adjustments), entries, student, points))
+  if (points) updateAdjustment(student, (adjustment) => enter(adjustment, entries, student, points))
 }
 
-export function setAdjustment(student: Student, adjustment: Adjustment): void {
+export function updateAdjustment(student: Student, change: (adjustment: Adjustment) => Adjustment): void {
   useMarking.setState(({ adjustments }) => ({
-    adjustments: { ...adjustments, [student.keys[0] ?? '']: adjustment },
+    adjustments: changeAdjustment(student, adjustments, change),
     isUnsaved: true,
   }))
 }

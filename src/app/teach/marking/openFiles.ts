@@ -72,10 +72,12 @@ async function prepareToReplace(work: MarkingWork): Promise<Action> {
 
 async function prepareToAdd(inputs: readonly InputFile[]): Promise<Action> {
   const open = useMarking.getState()
-  const source = { ...open.source, ...(await toClassSource(inputs)) }
+  const added = await toClassSource(inputs)
+  const source = { ...open.source, ...added }
   if (!source.table) throw new InputError(texts.notAWorksheet)
-  const file = await readClass(source)
-  if (source.folder) return () => void readAgain({ source, choice: {} })
+  const choice = !added.table && open.file?.sheet ? { sheet: open.file.sheet } : {}
+  const file = await readClass(source, choice)
+  if (source.folder) return () => void readAgain({ source, choice })
   requireSameAssignment(file, open.file)
   return () => void readAgain({ source, choice: { noAttachments: open.choice.noAttachments ?? false } })
 }
@@ -91,7 +93,7 @@ function requireSameAssignment(newer: ClassFile, older: ClassFile | null): void 
 }
 
 function startWork(source: ClassSource): MarkingWork {
-  return { source, choice: {}, assigned: [], typedPoints: {}, adjustments: {} }
+  return { source, choice: {}, assigned: [], typedPoints: {}, missingAsZero: false, adjustments: {} }
 }
 
 function toInput(file: File): InputFile {
