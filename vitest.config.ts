@@ -10,7 +10,7 @@ import { withoutDrafts } from './build/withoutDrafts.ts'
 const UNIT = [
   'src/**/*.test.{ts,tsx}',
   '{build,gallery,record}/**/*.test.ts',
-  'tests/{compat,designer,exercises,patterns,patterns/blankPage,practice,soak,status/cases,status/comparison,tools}/*.test.ts',
+  'tests/{compat,designer,exercises,marking,patterns,patterns/blankPage,practice,soak,status/cases,status/comparison,tools}/*.test.ts',
 ]
 
 /**

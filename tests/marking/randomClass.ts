@@ -1,0 +1,190 @@
+// Draws classes whose marks are known in advance. `classFiles.ts` writes them as a teacher receives them.
+import fc from 'fast-check'
+import { readLink, writeLink } from '../../src/runs/links/link.ts'
+import { loadPatternOf } from '../../src/runs/patternOfRun.ts'
+import { readAnswer } from '../exercises/answers.ts'
+
+export interface Answer {
+  readonly link: string
+  /** The faults or the program, as a student would paste them. */
+  readonly source: string
+  readonly mark: number
+}
+
+export interface Item {
+  /** As in the results of a marking. */
+  readonly id: string
+  readonly title: string
+  /** The link that the teacher handed out. */
+  readonly untouched: string
+  readonly answers: readonly Answer[]
+  /** The name of an exercise's file. */
+  readonly file?: string
+}
+
+/** The ways in which people hand in an answer other than as they were asked to. */
+export const HIDINGS = ['shortened', 'cut', 'pasted', 'uploaded', 'behind words', 'formula'] as const
+
+export interface Hiding {
+  readonly way: (typeof HIDINGS)[number]
+  /** The share of the link that a cut leaves. */
+  readonly share: number
+}
+
+/** What a row has for one item. */
+export interface Entry {
+  readonly item: Item
+  readonly answer: Answer | null
+  /** Whether the student also handed back the teacher's link. */
+  readonly hasUntouched: boolean
+  readonly hiding?: Hiding
+}
+
+export interface Row {
+  /** The same in all the rows of a student. */
+  readonly student: number
+  readonly name: string
+  readonly email: string
+  readonly number: string
+  readonly entries: readonly Entry[]
+  readonly remark: string
+}
+
+export interface Class {
+  readonly items: readonly Item[]
+  readonly rows: readonly Row[]
+}
+
+async function linkTo(hash: string, program?: string): Promise<string> {
+  const read = await readLink(hash)
+  const pattern = read.ok && (await loadPatternOf(read.run))
+  if (!read.ok || !pattern) throw new Error(`${hash} is no run.`)
+  return `https://example.edu/${(await writeLink({ ...read.run, ...(program && { program }) }, pattern)).hash}`
+}
+
+async function challenge(id: string, title: string, solution: string, failure: string): Promise<Item> {
+  const start = `#/leader-election?challenge=${id}`
+  const answer = async (source: string, mark: number): Promise<Answer> => ({
+    link: await linkTo(`${start}&do=${encodeURIComponent(source)}`),
+    source,
+    mark,
+  })
+  const answers = [await answer(solution, 1), await answer(failure, 0)]
+  return { id: `leader-election/${id}`, title, untouched: await linkTo(start), answers }
+}
+
+async function exercise(): Promise<Item> {
+  const start = '#/rate-limiter?exercise=token-bucket'
+  const answer = async (source: string, mark: number): Promise<Answer> => ({
+    link: await linkTo(start, source),
+    source,
+    mark,
+  })
+  const answers = [await answer(readAnswer('token-bucket'), 1), await answer('export default {}\n', 0)]
+  const untouched = await linkTo(start)
+  return { id: 'rate-limiter/token-bucket', title: 'Token bucket', untouched, answers, file: 'token-bucket.js' }
+}
+
+const ITEMS: readonly Item[] = [
+  await challenge('two-leaders', 'Two leaders', 'partition n1,n2 | n3,n4,n5 at 1s', 'cut n1--n2 from 1s'),
+  await challenge('tenth-term', 'Tenth term', 'cut n5--* from 0s to 3s', 'crash n2 at 1s'),
+  await exercise(),
+]
+
+const NAMES: readonly string[] = ['Ann', 'Ali', 'Éloïse', 'Wei', 'Jean-Luc', 'Noor'].flatMap((first) =>
+  ['Lee', 'Martin', 'O’Neil', 'da Silva'].map((last) => `${first} ${last}`),
+)
+const REMARKS = [
+  '',
+  '',
+  'Each side elects its own leader, because nobody hears the other.',
+  'Sorry, I ran out of time.',
+]
+
+function entryFor(item: Item): fc.Arbitrary<Entry> {
+  return fc.record({
+    item: fc.constant(item),
+    answer: fc.constantFrom(null, ...item.answers),
+    hasUntouched: fc.constantFrom(false, false, false, true),
+  })
+}
+
+/** A class of students with distinct names, addresses and numbers, each in one row. */
+export const tidyClass: fc.Arbitrary<Class> = fc.subarray([...ITEMS], { minLength: 1 }).chain((items) => {
+  const student = fc.record({
+    name: fc.constantFrom(...NAMES),
+    entries: fc.tuple(...items.map(entryFor)),
+    remark: fc.constantFrom(...REMARKS),
+  })
+  return fc
+    .uniqueArray(student, { selector: ({ name }) => name, minLength: 2, maxLength: 8 })
+    .filter((students) => students.some(({ entries }) => entries.some(({ answer }) => answer)))
+    .map((students) => ({
+      items,
+      rows: students.map((row, student) => ({
+        ...row,
+        student,
+        email: `student${student}@example.edu`,
+        number: String(20_270_100 + student),
+      })),
+    }))
+})
+
+/** Has some students send a form once for each item, and spell their name another way the second time. */
+export function withSeveralRows({ items, rows }: Class): fc.Arbitrary<Class> {
+  const spellings = fc.constantFrom<(name: string) => string>(
+    (name) => name,
+    (name) => name.toUpperCase(),
+    (name) => name.split(' ').reverse().join(' '),
+  )
+  const split = (row: Row) =>
+    spellings.map((respell) =>
+      row.entries.map((entry, index) => ({
+        ...row,
+        name: index === 1 ? respell(row.name) : row.name,
+        entries: row.entries.map((other) =>
+          other === entry ? entry : { item: other.item, answer: null, hasUntouched: false },
+        ),
+      })),
+    )
+  return fc
+    .tuple(...rows.map((row) => fc.oneof(fc.constant([row]), split(row))))
+    .map((lists) => ({ items, rows: lists.flat() }))
+}
+
+/** Gives some rows another row's name, address or number, a placeholder or nothing. The marks are then no longer known. */
+export function withMuddledIdentities({ items, rows }: Class): fc.Arbitrary<Class> {
+  const muddle = (row: Row) => {
+    const either = (own: string, others: readonly string[]) => fc.oneof(fc.constant(own), fc.constantFrom(...others))
+    const names = rows.flatMap(({ name }) => [name, name.replace(/(?<=^.)\S+/, '.')])
+    return fc
+      .record({
+        name: either(row.name, names),
+        email: either(row.email, ['', 'n/a', 'tutor@example.edu', ...rows.slice(0, 2).map(({ email }) => email)]),
+        number: either(row.number, ['', '', ...rows.slice(0, 2).map(({ number }) => number)]),
+      })
+      .map((identity) => ({ ...row, ...identity }))
+  }
+  return fc.tuple(...rows.map(muddle)).map((muddled) => ({ items, rows: muddled }))
+}
+
+/** Hides about half of the answers. */
+export function withHiddenAnswers({ items, rows }: Class): fc.Arbitrary<Class> {
+  const hiding = fc.record({
+    way: fc.constantFrom(...HIDINGS),
+    share: fc.integer({ min: 10, max: 99 }).map((percent) => percent / 100),
+  })
+  const hide = (entry: Entry) =>
+    fc.option(hiding, { freq: 2 }).map((drawn) => (drawn && entry.answer ? { ...entry, hiding: drawn } : entry))
+  return fc
+    .tuple(...rows.map((row) => fc.tuple(...row.entries.map(hide)).map((entries) => ({ ...row, entries }))))
+    .map((hidden) => ({ items, rows: hidden }))
+}
+
+/** Returns each row's true marks, with null where its student attempted nothing. */
+export function knownMarks({ items, rows }: Class): (number | null)[][] {
+  return rows.map(({ student }) => {
+    const entries = rows.filter((row) => row.student === student).flatMap((row) => row.entries)
+    return items.map((item) => entries.find((entry) => entry.item === item && entry.answer)?.answer?.mark ?? null)
+  })
+}
