@@ -9,5 +9,5 @@ test('the start page opens the teachers’ guide, which scrolls by keyboard', as
   await expect(page.getByRole('dialog')).toContainText('faultline verify reponses.csv')
   await page.keyboard.press('Tab')
   await page.keyboard.press('End')
-  await expect(page.getByRole('heading', { name: 'Exécutions longues' })).toBeInViewport()
+  await expect(page.getByText('Identique ne veut pas dire copié')).toBeInViewport()
 })

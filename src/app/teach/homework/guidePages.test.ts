@@ -3,7 +3,7 @@ import { anchorOf, GUIDE_PAGES } from './guidePages.ts'
 
 /** The pages that the app's own buttons open, and the guides to which they lead. */
 const GUIDES = [...GUIDE_PAGES.keys()].filter((file) =>
-  /^(accessibility|command-line|designer|grading|homework|hosting|learning|moodle|teaching)\./.test(file),
+  /^(accessibility|command-line|designer|grading|homework.*|hosting|learning|moodle|teaching)\./.test(file),
 )
 
 async function findInPage(file: string, pattern: RegExp): Promise<string[]> {
