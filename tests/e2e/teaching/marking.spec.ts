@@ -106,6 +106,7 @@ test.describe('in French with the dark theme', () => {
     await page.getByRole('option', { name: 'Groupe B' }).evaluate((option) => option.replaceChildren('Group B'))
     await page.getByRole('combobox', { name: 'Feuille' }).selectOption({ label: 'Group B' })
     await expect(page.getByRole('row', { name: /Léo Petit/ })).toContainText('À corriger à la main')
+    await page.getByText('Lecture du fichier').click()
     await page.getByText('Choisir les colonnes').click()
     await audit(page, 'results')
 
@@ -137,8 +138,7 @@ test('rows are shown as they are ready, saved entries at once, and an unjudged a
   )
   await page.getByRole('checkbox', { name: /two leaders/ }).check()
   await page.getByRole('checkbox', { name: 'Token bucket' }).check()
-  await page.getByRole('checkbox', { name: 'Count missing answers as 0' }).check()
-  await expect(bob).toContainText('1 / 2')
+  await expect(bob).toContainText(/solved.*Missing answer/)
   await expect(ada).toContainText('being marked')
   await expect(page.getByText('1 of 2 rows ready')).toBeVisible()
   await expect(button('Download the results')).toBeDisabled()
@@ -149,6 +149,7 @@ test('rows are shown as they are ready, saved entries at once, and an unjudged a
     'solved by 0 of 1 · 1 not judged',
   )
   await expect(button('Download the results')).toBeEnabled()
+  await page.getByRole('checkbox', { name: 'Count missing answers as 0' }).check()
   await button(/^Adjust .* Ada King/).click()
   await page.getByRole('textbox', { name: /^Token bucket, Ada King/ }).fill('0.5')
   await page.getByRole('textbox', { name: 'Comment' }).fill('Your loop never ends.')

@@ -35,7 +35,7 @@ test('from Moodle’s two downloads to its two uploads, a stray link costs nothi
   const students = [
     ['Ada King', SOLUTION, '', ''],
     ['Bob Kahn', `${CHALLENGE}&end`, ' - Graded', '15.00'],
-    ['Cy Young', `${CHALLENGE.replace('two-leaders', 'tenth-term')}&end`, '', ''],
+    ['Cy Young', `${CHALLENGE.replace('two-leaders', 'tenth-term')}&do=cut+n1--n2+from+1s&end`, '', ''],
     ['Dee Ray', SOLUTION, ' - Graded - resubmitted', '4.00'],
   ] as const
   const files = students.map(([name, link], index) => [`${name}_${index}_assignsubmission_file/link.txt`, link])
@@ -118,7 +118,7 @@ test('an answer that was not found is no zero until the teacher says so, and a s
   await page.getByRole('button', { name: /^Adjust .* Young Cy/ }).click()
   await page.getByRole('textbox', { name: /two leaders.*Young Cy/ }).fill('0.5')
   await page.getByRole('textbox', { name: 'Comment' }).fill('Second try.')
-  await expect(page.getByRole('row', { name: /^Cy Young/ })).toContainText('Second try.')
+  await expect(page.getByRole('row', { name: /^Cy Young/ })).toContainText(/0\.5 \/ 1.*With a comment/)
   expect(await totals()).toEqual(['1', '0', '0.5', '0.5'])
 
   await sheet.selectOption('Late')
