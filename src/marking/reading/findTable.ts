@@ -149,6 +149,8 @@ function guessHeadings(rows: readonly Row[], hasColumnChoice: boolean): number[]
   const headingIndex = widths.indexOf(Math.max(2, ...widths))
   const row = rows[headingIndex]
   if (!row || rows.slice(headingIndex).some((other) => widthOf(other) > 1 && other.length < row.length)) return []
+  // In a list, each link follows a name in the same "cell", and the separators are those of what students wrote.
+  if (!hasColumnChoice && !rows.some(hasLinkCell) && rows.some(([first = '']) => looksLikeLink(first))) return []
   // Require some sign that the row holds headings. Otherwise this could be a list whose first student handed in
   // nothing.
   const hasHeadingWords = row.some((cell) => containsWordForName(wordsOf(cell)) || isAnswerHeading(cell))

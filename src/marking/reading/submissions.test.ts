@@ -39,6 +39,11 @@ test('a truncated link is not joined with the next student’s line or with the 
   expect(read(`link,name\n${TRUNCATED_LINK},ada`)).toMatchObject([{ name: 'ada', links: findLinks(TRUNCATED_LINK) }])
 })
 
+test('a first line with commas and no link does not turn a list into a table', () => {
+  const rows = read(`Ada partition n1,n2 | n3,n4,n5\nBob ${LINK}`)
+  expect(rows).toMatchObject([{ name: expect.stringMatching(/^Ada/) }, { name: 'Bob', links: findLinks(LINK) }])
+})
+
 test('names beside links and names above links may be mixed', () => {
   const rows = read(`Ada ${LINK}\nBob\n${LINK}\nCleo\nDan ${LINK}\n${LINK}`)
   expect(rows.map(({ name, links }) => `${name}:${links.length}`)).toEqual(['Ada:1', 'Bob:1', 'Cleo:0', 'Dan:1', ':1'])
