@@ -14,7 +14,7 @@ export function trustedMarkOf(student: Work, item: string): number | null {
 }
 
 /** A link that could not be judged may be a solution. Unless it holds a program, it could be a solution to any item. */
-function mayBeSolved({ links }: Work, item: string): boolean {
+function mayBeSolved({ links }: Pick<Work, 'links'>, item: string): boolean {
   return links.some((link) => !isJudged(link) && (link.answer?.item ?? item) === item)
 }
 
@@ -23,7 +23,7 @@ export function hasUnjudgedAnswer({ links }: Work): boolean {
 }
 
 /** Counts the students whose answer to an item could not be judged, and who have not solved it otherwise. */
-export function countUnjudged(students: readonly Work[], item: string): number {
+export function countUnjudged(students: readonly Pick<Work, 'solved' | 'links'>[], item: string): number {
   return students.filter((student) => !student.solved.includes(item) && mayBeSolved(student, item)).length
 }
 

@@ -4,6 +4,7 @@ import type { Language } from '../text/localizedText.ts'
 import { trustedMarkOf } from './doubts.ts'
 import { isAttempt, itemsOf } from './linkResult.ts'
 import { hasAttempt, listAttachments, rowsOf, type Student } from './student.ts'
+import { unchangedAssignment } from './texts.ts'
 
 /** A doubtful mark is not missing: it stays empty whatever the teacher says of the missing ones. */
 export function isMissing(student: Student, item: string): boolean {
@@ -22,7 +23,8 @@ export function listOtherWork(student: Student, language: Language): string[] {
   const pieces = rowsOf(student).flatMap((row) => [
     ...row.links
       .filter((link) => link.link !== null && !(isAttempt(link) && itemsOf(link).length > 0))
-      .map(({ file, why }) => [file, why?.[language]].filter(Boolean).join(' · ')),
+      .map(({ file, why, isUntouched }) => [file, (isUntouched ? unchangedAssignment : why)?.[language]])
+      .map((parts) => parts.filter(Boolean).join(' · ')),
     ...listAttachments(row),
     ...row.otherCells,
     ...row.explanation.split('\n\n'),

@@ -84,6 +84,11 @@ export function missingAnswers(count: number): LocalizedText {
   }
 }
 
+export const unchangedAssignment: LocalizedText = {
+  en: 'the link of the assignment, unchanged',
+  fr: 'le lien de l’énoncé, inchangé',
+}
+
 export const noOtherWork: LocalizedText = { en: 'Nothing else was found.', fr: 'Rien d’autre n’a été trouvé.' }
 
 export const notAFaultlineLink: LocalizedText = {

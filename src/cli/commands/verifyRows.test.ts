@@ -126,14 +126,20 @@ test.each([
   expect(printMarks(await verify(`Ann ${links}`))).toBe(marks)
 })
 
-test('a solution among the comments counts only once the teacher has chosen that column', async () => {
+test.each([
+  ['Comments', '?? 10'],
+  ['Any questions or comments?', '?? 10'],
+  ['Avez-vous des remarques ?', '?? 10'],
+  ['Second link, with comments', '10 10'],
+  ['Comment obtenir deux leaders ?', '10 10'],
+])('a solution under “%s” gives the marks %s until the teacher chooses the columns', async (heading, marks) => {
   const file = csvFormatRows([
-    ['Name', 'Link', 'Comments'],
+    ['Name', 'Link', heading],
     ['Ann', FAILED, `Compare with ${FIRST}`],
     ['Bob', FIRST, ''],
   ])
   const marksWith = async (options: string) => printMarks(await verify(file, options))
-  expect(await Promise.all(['', '--link B', '--link B --link C'].map(marksWith))).toEqual(['?? 10', '00 10', '10 10'])
+  expect(await Promise.all(['', '--link B', '--link B --link C'].map(marksWith))).toEqual([marks, '00 10', '10 10'])
 })
 
 test.each(['en', 'fr'] as const)(

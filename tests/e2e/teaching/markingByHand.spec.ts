@@ -106,6 +106,7 @@ test('an answer that was not found is no zero until the teacher says so, and a s
   await expect(page.getByRole('row')).toHaveCount(0)
   await sheet.selectOption('Monday')
   await tick(page, /two leaders/)
+  await expect(page.getByText('attempted by 2 · solved by 2 of 3')).toBeVisible()
   await expect(missing).toContainText(/Bob Kahn.*two leaders.*sent by post/)
   await expect(page.getByRole('row', { name: /^Bob Kahn/ })).toContainText('Missing answer')
   await expect(page.getByText('1 student to mark by hand')).toBeVisible()

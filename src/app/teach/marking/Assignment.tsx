@@ -6,6 +6,7 @@ import { countUnjudged } from '../../../marking/doubts.ts'
 import { type Item, loadItems } from '../../../marking/items.ts'
 import type { Marks } from '../../../marking/marks.ts'
 import { EXPLANATION, parsePoints } from '../../../marking/points.ts'
+import { isFirstRow, rowsOf } from '../../../marking/student.ts'
 import { notJudgedCount } from '../../../marking/texts.ts'
 import { PATTERN_NOT_LOADED } from '../../../patterns/loadPattern.ts'
 import { registry } from '../../../patterns/registry.ts'
@@ -76,7 +77,10 @@ function OfferedItem({
   const hintId = useId()
   const title = text(item.title)
   const isAssigned = marks.challenges.includes(item.id)
-  const { students } = marks
+  const students = marks.students.filter(isFirstRow).map((student) => ({
+    solved: rowsOf(student).flatMap(({ solved }) => solved),
+    links: rowsOf(student).flatMap(({ links }) => links),
+  }))
   const solvedCount = students.filter(({ solved }) => solved.includes(item.id)).length
   const unjudged = countUnjudged(students, item.id)
   const hints = [

@@ -106,6 +106,7 @@ export function saveMarking(fileName: string): void {
 }
 
 export function chooseInFile(choice: FileChoice): void {
+  useMarking.setState({ isUnsaved: true })
   void readAgain({ choice })
 }
 
