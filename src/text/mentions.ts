@@ -43,6 +43,11 @@ export function mentionAll(ids: readonly string[], frenchPreposition?: 'de' | 'Ã
   return { en: joinWithAnd(mentions, 'en'), fr: joinWithAnd(french, 'fr') }
 }
 
+/** Returns the ids of the nodes that a text mentions. */
+export function findMentions({ en }: LocalizedText): string[] {
+  return [...en.matchAll(MENTION)].flatMap(([, , id, labelId]) => id ?? labelId ?? [])
+}
+
 function hasMentions({ en, fr }: LocalizedText): boolean {
   return en.includes('@') || fr.includes('@')
 }

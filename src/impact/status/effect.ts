@@ -28,8 +28,13 @@ const MANY_OVERDUE = 3
 
 const lateAfter = (usual: number) => 1.1 * usual + 10 * US_PER_MS
 
+export interface Harm extends LocalizedText {
+  /** Set if it counts requests that failed, even in part. */
+  readonly countsFailures?: true
+}
+
 /** Returns nothing while the marks show no harm. */
-export function describeHarm(recent: Recent, baseline: Baseline): LocalizedText | undefined {
+export function describeHarm(recent: Recent, baseline: Baseline): Harm | undefined {
   const groups = groupByKind(recent.ended)
   const failures = findFailures(recent, groups, baseline, COUNTED)
   const slowness = findSlowness(groups, baseline)
@@ -47,7 +52,7 @@ export function describeHarm(recent: Recent, baseline: Baseline): LocalizedText 
 }
 
 /** The harm of a fault that hits only some requests. It is too weak a sign to begin with, but shows that the harm goes on. */
-export function describeSlowShare({ ended }: Recent, baseline: Baseline): LocalizedText | undefined {
+export function describeSlowShare({ ended }: Recent, baseline: Baseline): Harm | undefined {
   const latest = ended.filter(({ kind }) => kind).slice(0, COUNTED)
   const isSlow = ({ kind, duration }: Ended) => duration > lateAfter(baseline.get(kind?.en ?? '')?.high ?? Infinity)
   const count = latest.filter(isSlow).length
@@ -100,7 +105,7 @@ function describeShare(count: number, total: number, kind: LocalizedText, outcom
 const failuresIn = (ended: readonly Ended[]) => ended.filter((request) => !hasSucceeded(request))
 
 /** Describes the failures that exceed the usual share, and names the kind if only one suffers. */
-function findFailures(recent: Recent, groups: readonly Group[], baseline: Baseline, size: number) {
+function findFailures(recent: Recent, groups: readonly Group[], baseline: Baseline, size: number): Harm | undefined {
   const [first, ...others] = groups
     .map(({ kind, ended }) => ({ kind, ended: ended.slice(0, size) }))
     .filter(({ kind, ended }) =>
@@ -113,7 +118,7 @@ function findFailures(recent: Recent, groups: readonly Group[], baseline: Baseli
   if (failures.length === 0) return undefined
   const partial = failures.filter(({ mark }) => mark === 'partial').length
   const outcome = partial === 0 ? 'failed' : partial === failures.length ? 'partial' : 'both'
-  return describeShare(failures.length, ended.length, kind, OUTCOMES[outcome])
+  return { ...describeShare(failures.length, ended.length, kind, OUTCOMES[outcome]), countsFailures: true }
 }
 
 /** Of the kinds whose requests are mostly slow, it gives the one that has slowed down the most. */

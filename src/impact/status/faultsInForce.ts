@@ -27,7 +27,7 @@ export function followFaults(interventions: readonly Intervention[], topology: T
 
 const endOfSlowCall = ({ at, byUs, calls }: Extract<Intervention, { kind: 'slowCall' }>) => at + byUs * calls
 
-function faultsInForce(interventions: readonly Intervention[], topology: Topology, t: number): FaultsInForce {
+export function faultsInForce(interventions: readonly Intervention[], topology: Topology, t: number): FaultsInForce {
   const faults = faultsAt(expandAllHosts(interventions, topology.nodes), t)
   const { skewUs } = faultsAt(interventions, t)
   const active = new Set(activeLines(interventions, t))

@@ -1,5 +1,5 @@
 // The judge, with rules that are made for each test.
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { counting, say } from '../../pattern-api/say.ts'
 import type { Ruling, StatusRules } from '../../pattern-api/status.ts'
@@ -16,13 +16,18 @@ const STEADY = { requestRate: 2, arrivals: 'regular', jitter: 0, latency: 50, se
 const inBoth = (text: string) => ({ en: text, fr: text })
 const FINE = say('working', 'All is well.', 'Tout va bien.')
 
-function statusesOf(rules: StatusRules, interventions: readonly string[], changes: Settings = {}) {
+function judgeRun(rules: StatusRules, interventions: readonly string[], changes: Settings = {}) {
   const pattern = { ...retry, impact: () => rules, warnings: () => [] }
   const spec = simulateSpec(pattern, { interventions, parameters: { ...STEADY, ...changes }, untilMs: 0 })
   const run = { ...spec.run, until: 20 * US_PER_S }
   const { history } = createObserver(run, pattern)(run, run.until)
+  return (seconds: number) => history.statusAt(seconds * US_PER_S) ?? FINE
+}
+
+function statusesOf(rules: StatusRules, interventions: readonly string[], changes: Settings = {}) {
+  const statusAt = judgeRun(rules, interventions, changes)
   return (seconds: number) => {
-    const { level, says } = history.statusAt(seconds * US_PER_S) ?? FINE
+    const { level, says } = statusAt(seconds)
     return `${level}: ${says.en}`
   }
 }
@@ -154,4 +159,52 @@ test('a request that fails just before a crash does not make a healthy gateway a
   const { changes, requests } = createObserver(run, gateway)(run, run.until).history
   expect(requests.marks.filter((_, index) => Number(requests.endedAt[index]) < 5.41 * US_PER_S)).toContain('failed')
   expect(changes.filter(({ level, countedFrom }) => level === 'stopped' || countedFrom === 0)).toEqual([])
+})
+
+describe('a count of failures after a sentence about a delay', () => {
+  const DELAY = 'delay +5ms on client->* from 1s'
+  const ERRORS = 'fail 60% at service from 1s'
+  const ONLY_DELAY = /^degraded: The client sends everything 5 ms late\. \d+ of the last \d+ requests failed\./
+
+  /** Rules that meet a strain first. `ofErrors` is their ruling on errors alone. */
+  const rulesWith = (ofErrors: Ruling | undefined): StatusRules => ({
+    examines: [...STRAINS, 'fail', 'drift'],
+    status(present) {
+      const strain = findStrain(present, ['client', 'service'])
+      if (strain) return counting(strain.clause, inBoth('It takes time.'))
+      return present.faults.fail.service ? ofErrors : FINE
+    },
+  })
+  const NAMING = rulesWith(counting(inBoth('@service fails')))
+
+  test('names the errors too, in both languages, and drops the mechanism of the delay', () => {
+    const { level, says } = judgeRun(NAMING, [DELAY, ERRORS])(19)
+    expect(level).toBe('degraded')
+    expect(says.en).toMatch(
+      /^The service fails 60% of calls, and the client sends everything 5 ms late\. \d+ of the last 20 requests failed\.$/,
+    )
+    expect(says.fr).toMatch(/^Le service échoue sur 60\s% des appels, et le client envoie tout avec 5\sms de retard\./)
+  })
+
+  test.each<readonly [string, StatusRules, readonly string[]]>([
+    ['they are below 10%', NAMING, ['fail 9% at service from 1s']],
+    ['a later line has replaced them', NAMING, [ERRORS, 'fail 9% at service from 2s']],
+    ['another kind of fault is in force', NAMING, [ERRORS, 'drift client 1.01 from 1s']],
+    ['the rules find them harmless', rulesWith(say('working', '@service fails.', '@service échoue.')), [ERRORS]],
+    ['the rules do not name their node', rulesWith(counting(inBoth('something fails'))), [ERRORS]],
+    ['the rules have no sentence for them', rulesWith(undefined), [ERRORS]],
+  ])('leaves them out if %s', (_, rules, lines) => {
+    expect(statusesOf(rules, [DELAY, ...lines], { requestRate: 10 })(19)).toMatch(ONLY_DELAY)
+  })
+
+  test('asks the rules only once for each instant while there is a single fault', () => {
+    const instants: number[] = []
+    const status: StatusRules['status'] = (present) => {
+      instants.push(present.t)
+      return NAMING.status(present)
+    }
+    judgeRun({ ...NAMING, status }, [ERRORS])
+    expect(instants).toEqual([...new Set(instants)])
+    expect(instants.length).toBeGreaterThan(100)
+  })
 })

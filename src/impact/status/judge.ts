@@ -14,8 +14,9 @@ import { toSentence } from '../../text/sentences.ts'
 import { explainAbsorbed, findReason } from './absorbedFault.ts'
 import { describeHarm, describeSlowShare, describeSuccesses } from './effect.ts'
 import { fallbackRuling } from './fallback.ts'
-import type { FaultsInForce } from './faultsInForce.ts'
+import { type FaultsInForce, faultsInForce } from './faultsInForce.ts'
 import { createFitter, firstSentenceOf } from './fitSentences.ts'
+import { nameHiddenCause } from './hiddenCause.ts'
 import {
   type FirstFault,
   hasNeverServed,
@@ -91,14 +92,26 @@ export function createJudge(
     return ruling.level === 'working' ? (explainAbsorbed(rules, lines, present) ?? ruling) : ruling
   }
 
+  /** Returns the ruling, with both faults in place of its words if they leave out the errors or loss behind the failures. */
+  function withHiddenCause(ruling: Ruling, present: Present, moment: Moment): Ruling {
+    const says = nameHiddenCause(ruling, present, moment.inForce.lines, (line) => {
+      const inForce = faultsInForce([line], topology, moment.t)
+      return rule(presentOf({ ...moment, inForce }, topology), inForce.lines)
+    })
+    const { mechanism: _, ...withoutMechanism } = ruling
+    return says ? { ...withoutMechanism, says } : ruling
+  }
+
   /** Adds what the marks show, and their level if the ruling has none. */
-  function count(ruling: Ruling, present: Present, { since, baseline, previous }: Moment): Counted {
+  function count(ruling: Ruling, present: Present, moment: Moment): Counted {
+    const { since, baseline, previous } = moment
     if (ruling.level !== null && !ruling.isCounted) return ruling
     const recent = recentRequests(log, since, present.t, present.openRequests)
     const isHarmRandom = previous?.countedFrom === since && strikeAtRandom(present.faults)
     const harm = describeHarm(recent, baseline) ?? (isHarmRandom ? describeSlowShare(recent, baseline) : undefined)
     const effect = harm ?? (ruling.level === null ? describeSuccesses(recent) : undefined)
-    const counted = { ...ruling, effect: effect && toSentence(effect) }
+    const cause = harm?.countsFailures ? withHiddenCause(ruling, present, moment) : ruling
+    const counted = { ...cause, effect: effect && toSentence(effect) }
     if (!harm || !rules || ruling.level !== null) return counted
     return { ...counted, level: levelOfMarks(recent.ended, present), countedFrom: since }
   }

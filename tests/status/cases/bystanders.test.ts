@@ -8,6 +8,7 @@ import type { Status } from '../../../src/pattern-api/status.ts'
 import { balancerFields } from '../../../src/patterns/load-balancing/protocol/routing.ts'
 import { loadPattern } from '../../../src/patterns/loadPattern.ts'
 import { registry } from '../../../src/patterns/registry.ts'
+import { nodeNamer } from '../../../src/text/nodeNames.ts'
 import { exampleDesign } from '../../tools/exampleDesigns.ts'
 import { sample } from '../../tools/level.ts'
 
@@ -60,6 +61,51 @@ test.each(variants)(
   },
 )
 
+const harmfulAt = (node: string) => [`fail 50% at ${node} from 2s`, `drop 50% on ${node}--* from 2s`]
+const mildAt = (node: string) => [
+  `delay +5ms on ${node}->* from 2s`,
+  `drop 1% on ${node}--* from 2s`,
+  `slow ${node} x1.1 from 2s`,
+  `fail 1% at ${node} from 2s`,
+]
+
+/** Each pair of a harmful fault and a mild one, on two of the first, the second and the last server. */
+function listMixedFaults(pattern: Pattern) {
+  const variant = pattern.variants[0]?.id ?? ''
+  const topology = pattern.topology(resolveSettings(pattern, variant, {}), variant, 1)
+  const servers = topology.nodes.filter(({ role, member }) => !pattern.roles[role]?.client && member !== 'away')
+  const ids = [...new Set([servers.at(-1), servers[1], servers[0]].flatMap((node) => node?.id ?? []))]
+  const nameOf = (id: string) => new RegExp(`\\b${nodeNamer(topology, 'en')(id)}\\b`, 'i')
+  return ids.flatMap((culprit) =>
+    harmfulAt(culprit).map((harmful) => ({
+      harmful,
+      culprit: nameOf(culprit),
+      others: ids
+        .filter((id) => id !== culprit)
+        .toReversed()
+        .flatMap((id) => mildAt(id).map((mild) => ({ mild, bystander: nameOf(id) }))),
+    })),
+  )
+}
+
+test.each(patterns.map((pattern) => [pattern.card.id, listMixedFaults(pattern)] as const))(
+  '%s: a mild fault of any kind does not take the blame for errors or loss',
+  { tags: 'long' },
+  async (pattern, cases) => {
+    const blamed: string[] = []
+    for (const { harmful, culprit, others } of sample(cases, 2)) {
+      const alone = await statusOf({ pattern, interventions: [harmful] })
+      if (!culprit.test(alone) || !alone.includes(' failed')) continue
+      for (const { mild, bystander } of sample(others, 2)) {
+        const says = await statusOf({ pattern, interventions: [mild, harmful] })
+        if (says.includes(' failed') && bystander.test(says) && !culprit.test(says))
+          blamed.push(`${mild}, ${harmful}: ${says}`)
+      }
+    }
+    expect(blamed).toEqual([])
+  },
+)
+
 type Case = readonly [pattern: string, faults: readonly string[], says: RegExp]
 
 async function expectStatus(...[pattern, faults, says]: Case): Promise<void> {
@@ -89,6 +135,19 @@ describe('the status names', { tags: 'long' }, () => {
       /^The links of App [12] and App [12] lose messages/,
     ],
   ])('both faults if it has room for them: %s, %j', expectStatus)
+
+  test.each<Case>([
+    [
+      'bulkhead',
+      ['delay +100ms on client--app', 'fail 60% at b'],
+      /^The Search service fails 60% of calls, and the link between the client and the shop adds 100 ms\./,
+    ],
+    [
+      'load-balancing',
+      ['slow balancer x1.1', 'fail 20% at s1', 'fail 50% at s4'],
+      /^Server 4 fails 50% of calls, and the load balancer is 1\.1 times slower\. \d+ of the last 20 requests failed/,
+    ],
+  ])('the errors behind a count of failures, beside the fault that the rules meet first: %s, %j', expectStatus)
 
   test('a subscriber that loses messages, beside one that fails more often and loses none', async () => {
     const interventions = [
