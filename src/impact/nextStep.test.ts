@@ -13,6 +13,7 @@ import type { Run, Settings } from '../sim/run.ts'
 import { US_PER_MS } from '../sim/time.ts'
 import { createComparer } from './comparer.ts'
 import { findNextStep, findPageStep } from './nextStep.ts'
+import { findBetterSetting } from './setting.ts'
 
 async function stepAfter(id: string, lines: readonly string[], atMs: number, parameters: Settings = {}) {
   const pattern = (await loadPattern(id)) as Pattern
@@ -105,6 +106,19 @@ test.each([false, true])(
     const { step } = await stepAfter('message-queue', ['crash c2 at 3.2s'], 5000, { ...parameters, extendLease })
     // The other workers keep up, so the system recovers without a repair too.
     expect(step?.kind).toBe('safeguard')
+  },
+)
+
+test.each([2369, 2869, 5769])(
+  'Pre-Vote gets no credit when another node merely times out sooner, after a crash of the leader at %i ms',
+  { tags: 'long' },
+  async (atMs) => {
+    const pattern = (await loadPattern('leader-election')) as Pattern
+    const interventions = [`crash n1 at ${atMs}ms`]
+    const { run } = simulateSpec(pattern, { ...situationSpec(pattern, 'your-turn'), interventions })
+    const comparer = createComparer(run, pattern)
+    expect(comparer.compare(run, run.until)?.kind).toBe('interrupted')
+    for (const t of [(atMs + 1200) * US_PER_MS, run.until]) expect(findBetterSetting(comparer, run, t)).toBeUndefined()
   },
 )
 

@@ -57,10 +57,17 @@ function helpsOnlyByLuck(parameter: Parameter, { violated }: Difference): boolea
   return harm === 'anything' || (harm === 'violations' && violated.length > 0)
 }
 
+/** Any setting shifts the timers, which can turn a short outage into a mere delay. If it cost only time, that must be halved. */
+function isOnlyLuckier({ kind, violated, run: { requests } }: Difference, changed: Difference): boolean {
+  const costsOnlyTime = kind === 'interrupted' && countFailures(requests.counts) === 0 && violated.length === 0
+  return costsOnlyTime && changed.run.requests.slowest > requests.slowest / 2
+}
+
 function measureGain(original: Difference, changed: Difference): BetterSetting['gain'] | undefined {
   const [before, after] = [original.run.requests.counts, changed.run.requests.counts]
   // A setting that makes requests fail with or without faults would also leave no difference.
   if (after.succeeded < before.succeeded || isOngoing(changed.kind)) return undefined
+  if (isOnlyLuckier(original, changed)) return undefined
   // The harm may pass by itself, without the setting.
   const isMilder = isWorse(original.kind, changed.kind)
   if (isMilder && changed.kind === 'unnoticed') return 'noHarm'
