@@ -23,6 +23,11 @@ export interface Caption<State = unknown> {
    */
   readonly explains?: readonly string[]
   /**
+   * A node that restarts shows all its fields again, as if they had just changed, so the captions of that event are
+   * dropped. Set this on one that tells what the node has recovered.
+   */
+  readonly isAboutRestart?: true
+  /**
    * For a caption that reports a quantity or a state. It gets each later event, with the fold's state after it, and
    * the caption is outdated as soon as it returns false.
    */

@@ -26,6 +26,8 @@ interface CaptionState {
   readonly since: Readonly<Record<string, number>>
   /** The latest damage to a disk. */
   readonly damage: { readonly node: string; readonly t: number } | null
+  /** The node that has just restarted, until it has shown its fields. */
+  readonly restart: { readonly node: string; readonly t: number } | null
   /** The ids of crashed nodes. */
   readonly down: readonly string[]
   /** For each active fault, the sentence that will announce its end. Faults on the same thing have the same one. */
@@ -46,6 +48,7 @@ export function withDefaultCaptions(patternCaptions: Captions | undefined, subje
     isRepeated: false,
     since: {},
     damage: null,
+    restart: null,
     down: [],
     endings: [],
   }
@@ -54,6 +57,9 @@ export function withDefaultCaptions(patternCaptions: Captions | undefined, subje
       event.type === 'node.crashed' && before.damage?.node === event.node && before.damage.t === event.t
     const damage =
       event.type === 'disk.lost' || event.type === 'disk.corrupted' ? { node: event.node, t: event.t } : before.damage
+    const isPartOfRestart =
+      event.type === 'node.context' && before.restart?.node === event.node && before.restart.t === event.t
+    const restart = event.type === 'node.restarted' ? event : isPartOfRestart ? null : before.restart
     let { patternState: state, lastCaptionAt, usedKeys, latest, isRepeated, since, down, endings } = before
     if (patternCaptions) {
       state = patternCaptions.next(
@@ -62,7 +68,7 @@ export function withDefaultCaptions(patternCaptions: Captions | undefined, subje
         (caption) => {
           // A crash ends its node's operations, which the pattern would blame on a timeout.
           if (event.type === 'operation.completed' && down.includes(event.client)) return
-          if (isPartOfDamage) return
+          if (isPartOfDamage || (isPartOfRestart && !caption.isAboutRestart)) return
           emitRaw?.(caption)
           const { once, series, says } = caption
           const isSameSeries = series !== undefined && series === latest?.series
@@ -96,11 +102,12 @@ export function withDefaultCaptions(patternCaptions: Captions | undefined, subje
       isRepeated === before.isRepeated &&
       since === before.since &&
       damage === before.damage &&
+      restart === before.restart &&
       down === before.down &&
       endings === before.endings
     return isUnchanged
       ? before
-      : { patternState: state, lastCaptionAt, usedKeys, latest, isRepeated, since, damage, down, endings }
+      : { patternState: state, lastCaptionAt, usedKeys, latest, isRepeated, since, damage, restart, down, endings }
   }
   return { start, next }
 }

@@ -35,9 +35,9 @@ interface Story {
   readonly waiting: readonly (News & { readonly t: number })[]
   readonly quietUntil: number
   readonly operations: Operations
-  /** The decisions of the control plane interrupt other news, since their time matters. Only those that follow a restart wait, until `heldUntil`. */
+  /** The decisions of the control plane interrupt other news, since their time matters. Only those that follow a restart wait for a glance. */
   readonly decisions: readonly LocalizedText[]
-  readonly heldUntil: number
+  readonly restartedAt: number
   /** When a fault last got a caption from `readOperations`. */
   readonly answeredAt: number
 }
@@ -75,7 +75,7 @@ export function captionsOf(design: Design): Captions<Story, DesignTrace> {
       quietUntil: 0,
       operations: initialOperations(design),
       decisions: [],
-      heldUntil: 0,
+      restartedAt: -GLANCE_US,
       answeredAt: -1,
     },
     next(before, event, emit, id) {
@@ -84,7 +84,7 @@ export function captionsOf(design: Design): Captions<Story, DesignTrace> {
       let story = success === before.success ? before : { ...before, success }
       if (canChangeFaults(event)) story = withFaults(story, event, id)
       if (event.type === 'claim.violated') story = { ...story, quietUntil: t + GLANCE_US }
-      if (event.type === 'node.restarted') story = { ...story, heldUntil: t + GLANCE_US }
+      if (event.type === 'node.restarted') story = { ...story, restartedAt: t }
       const report = readOperations(design, story.operations, event)
       if (report) {
         const { operations, answer, decisions = [] } = report
@@ -98,11 +98,13 @@ export function captionsOf(design: Design): Captions<Story, DesignTrace> {
       }
       if (event.type === 'node.restarted' && t !== story.answeredAt && components.get(event.node)?.kind === 'cache')
         emit({ node: event.node, says: CHANGES.coldCache(mention(event.node)) })
-      for (const news of newsIn(event))
+      // A node that restarts shows its old figures again, such as its dead letters.
+      const isOld = event.type === 'node.context' && t === story.restartedAt
+      for (const news of isOld ? [] : newsIn(event))
         if (!story.known.includes(news.key))
           story = { ...story, known: [...story.known, news.key], waiting: [...story.waiting, { ...news, t }] }
 
-      if (story.decisions[0] && t >= story.heldUntil) {
+      if (story.decisions[0] && t >= story.restartedAt + GLANCE_US) {
         emit({ says: joinSentences(story.decisions) })
         return { ...story, decisions: [], quietUntil: t + READING_US }
       }

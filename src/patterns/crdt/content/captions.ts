@@ -55,7 +55,7 @@ function describeChange(rules: Rules, node: string, before: Copies, after: Copie
       en: `@${node} restarts, and rebuilds ${text.en} from the edits on disk.`,
       fr: `@${node} redémarre, et reconstruit ${text.fr} à partir de son disque.`,
     }
-    return { kind: 'restart', says }
+    return { kind: 'restart', isAboutRestart: true, says }
   }
   // An editor that has lost its disk gets its own edits back from the others, which is not typing.
   const isNew = first && EDITORS.every((other) => other === node || !copyOf(before, other).logged[first.id])

@@ -38,26 +38,33 @@ function callCaption(event: TraceEvent<SidecarTrace>): Caption | null {
   return { node, ...(attempt % 10 === 1 ? FORWARDED : RETRIED) }
 }
 
-/** True while the sidecar has exited. */
-const sidecarExit: TraceFold<boolean> = {
-  start: false,
-  next: (hasExited, event) =>
-    event.type === 'node.state' && event.node === 'sidecar' ? event.state === 'ended' : hasExited,
+/** Null while the sidecar is not running. */
+const sidecarState: TraceFold<string | null> = {
+  start: null,
+  next(state, event) {
+    if (event.type === 'node.crashed' && event.node === 'sidecar') return null
+    return event.type === 'node.state' && event.node === 'sidecar' ? event.state : state
+  },
 }
 
 function lifecycleCaptions(settings: SidecarSettings): Captions {
-  return captionsFromFold(sidecarExit, (event, hasExited) => {
+  return captionsFromFold(sidecarState, (event, sidecar) => {
     if (event.type === 'intervention' && event.text.startsWith('crash pod ')) return { node: 'app', says: POD_CRASHED }
     if (event.type !== 'node.state') return null
-    if (event.state === 'ready') return startCaption(event, settings)
-    return event.state === 'ended' && exitCaption(event, settings, hasExited)
+    if (event.state === 'ready') return startCaption(event, settings, sidecar)
+    return event.state === 'ended' && exitCaption(event, settings, sidecar === 'ended')
   })
 }
 
-function startCaption({ node, previous }: NodeState, { nativeSidecar, proxyStart }: SidecarSettings): Caption | null {
+function startCaption(
+  { node, previous }: NodeState,
+  { nativeSidecar, proxyStart }: SidecarSettings,
+  sidecar: string | null,
+): Caption | null {
   if (proxyStart === 0) return null
   if (node === 'sidecar' && previous === 'starting') return { node, says: nativeSidecar ? APP_MAY_START : SIDECAR_LATE }
-  return node === 'app' && !nativeSidecar ? { node, says: APP_TOO_EARLY, explains: ['requests-succeed'] } : null
+  const isTooEarly = node === 'app' && !nativeSidecar && (sidecar === null || sidecar === 'starting')
+  return isTooEarly ? { node, says: APP_TOO_EARLY, explains: ['requests-succeed'] } : null
 }
 
 function exitCaption(

@@ -32,7 +32,7 @@ const storeCaptions = captionsFromFold(historyFold, (event, before, history) => 
   if (event.type === 'node.crashed') return { node, says: event.reason === undefined ? afterCrash(history) : DISK_FULL }
   const { mark, replayed = 0 } = storeFields.changedBy(event)
   if (history.restart && history.restart !== before.restart)
-    return { node, says: afterRecovery(history.restart, replayed) }
+    return { node, isAboutRestart: true, says: afterRecovery(history.restart, replayed) }
   return mark ? { node, once: 'checkpoint', says: afterCheckpoint(mark) } : null
 })
 
