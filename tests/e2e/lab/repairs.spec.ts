@@ -100,7 +100,7 @@ test('a single fault keeps its own repair for as long as it lasts', async ({ pag
 
 test('a node that a past fault has stranded can be restarted', async ({ page }) => {
   const lab = await visit(page, '#/chord?situation=your-turn&do=delay+%2B400ms+on+n8->*+from+2s+to+3s&at=6s')
-  await expect(lab.card).toContainText('until it restarts')
+  await expect(lab.card).toContainText('n8 has no successor left, so its lookups fail.')
   await lab.card.getByRole('button', { name: 'Restart n8' }).click()
   await lab.seekToEnd()
   await expect(lab.card).toContainText('All 10 nodes know their true successor')

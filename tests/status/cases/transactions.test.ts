@@ -24,7 +24,9 @@ const crossedTransfers = (parameters: Settings, ...lines: string[]): Run => ({
 
 test('with one bank down, transfers between the others commit', () => {
   const run = { ...healthyRun(twoPhaseCommit, 'presumed-nothing'), interventions: parseLines(['crash p1 at 3s']) }
-  expect(statusAt(twoPhaseCommit, run, 8 * US_PER_S)).toMatch(/^degraded: Bank A is down.*other banks can commit/)
+  expect(statusAt(twoPhaseCommit, run, 8 * US_PER_S)).toMatch(
+    /^degraded: Bank A is down.*Others can commit, unless an account is locked/,
+  )
 })
 
 test('without deadlock handling, the opening ends deadlocked', () => {

@@ -7,4 +7,10 @@ export const levelCheck: LevelCheck = {
   countProgress: ({ events }) => events.filter((event) => event.type === 'node.state' && event.state === 'done').length,
   findBrokenPromises: ({ end }) =>
     ['done', 'idle'].includes(end.nodes.coordinator?.state ?? '') ? [] : ['the job does not finish'],
+  exceptions: [
+    {
+      why: 'A worker whose heartbeats arrive keeps getting tasks, so a broken link can make them fail for ever.',
+      applies: (_, { says }) => says.en.includes('a task that needs this link fails'),
+    },
+  ],
 }

@@ -121,12 +121,12 @@ function findBrokenRing(present: Now): LocalizedText | undefined {
     return counted(
       stranded.length,
       [
-        `@${stranded[0]} has no successor left, so its lookups fail until it restarts`,
-        '# nodes have no successor left, so their lookups fail until they restart',
+        `@${stranded[0]} has no successor left, so its lookups fail`,
+        '# nodes have no successor left, so their lookups fail',
       ],
       [
-        `@${stranded[0]} n’a plus de successeur\u00a0: ses recherches échouent jusqu’à son redémarrage`,
-        '# nœuds n’ont plus de successeur\u00a0: leurs recherches échouent jusqu’à leur redémarrage',
+        `@${stranded[0]} n’a plus de successeur\u00a0: ses recherches échouent`,
+        '# nœuds n’ont plus de successeur\u00a0: leurs recherches échouent',
       ],
     )
   const rings = ringsOf(present.folded).length

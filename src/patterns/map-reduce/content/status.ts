@@ -161,16 +161,35 @@ function findBadLink(present: Now): LocalizedText | undefined {
   return obstacles.find(Boolean)
 }
 
-function describeJob(present: Now, settings: MapReduceSettings): Ruling {
-  const { folded, canSend } = present
-  const link = findBadLink(present)
-  if (link)
+/** The job may get around the link, or retry over it for ever, so the sentence predicts no end. */
+function describeBadLink(present: Now, link: LocalizedText): Ruling {
+  const { attempts } = present.folded
+  const hasStruck = attempts.some(
+    ({ status, wipedAt }) => (status === 'unreachable' || status === 'abandoned') && wipedAt === undefined,
+  )
+  if (!hasStruck)
     return withCount(
       present,
       null,
       `${link.en}, so a task that needs this link would fail.`,
       `${link.fr}, donc une tâche qui a besoin de ce lien échouerait.`,
     )
+  const failed = counted(
+    attempts.filter(isLost).length,
+    ['# attempt has failed', '# attempts have failed'],
+    ['# tentative a échoué', '# tentatives ont échoué'],
+  )
+  return say(
+    'behind',
+    `${link.en}, so a task that needs this link fails. ${failed.en} so far.`,
+    `${link.fr}, donc une tâche qui a besoin de ce lien échoue. Jusqu’ici, ${failed.fr}.`,
+  )
+}
+
+function describeJob(present: Now, settings: MapReduceSettings): Ruling {
+  const { folded, canSend } = present
+  const link = findBadLink(present)
+  if (link) return describeBadLink(present, link)
   const out = findMissingWorkers(present)
   const strain = findStrain(present, Object.keys(present.nodes))
   const late = (en: string, fr: string) => withCount(present, 'behind', en, fr)

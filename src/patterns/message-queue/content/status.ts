@@ -16,7 +16,7 @@ import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
 import type { QueueSettings } from '../parameters.ts'
-import { type Activity, activityFold, latestReceipt } from '../picture/activity.ts'
+import { type Activity, activityFold, latestReceipt, timesProcessed } from '../picture/activity.ts'
 import { consumerFields, pollTimeoutMs } from '../protocol/consumer.ts'
 import type { QueueTrace } from '../protocol/trace.ts'
 
@@ -76,6 +76,7 @@ export function statusRules(settings: QueueSettings): StatusRules<Activity, Queu
         findRedelivery(now) ??
         findOverload(now) ??
         findBacklog(now) ??
+        findLostAcks(now) ??
         keepingUp(now)
       )
     },
@@ -209,19 +210,26 @@ function findMissingAck(now: Now): Ruling | undefined {
   return explain({ level: 'degraded', cause, effect }, again)
 }
 
+/** The leased messages that no worker holds, and that are neither on their way to one nor being acknowledged. */
+function listUnattended({ nodes, flights, folded, active }: Now): number[] {
+  const travelling = [...flights.values()].flatMap(({ message }) => ('receipt' in message ? message.message : []))
+  const inUse = [...travelling, ...active.flatMap((worker) => consumerFields.of(nodes[worker]).holds ?? [])]
+  return Object.keys(folded.queue.handedOut)
+    .map(Number)
+    .filter((message) => !inUse.includes(message))
+}
+
 /** The copy of a poll takes a message of its own, which the worker discards as a second response. */
 function findRepeatedPolls(now: Now): Ruling | undefined {
-  const { nodes, flights, folded, active, out, strain } = now
+  const { nodes, folded, active, out, strain } = now
   const polls = active.map((worker): Hop => [worker, 'queue'])
   const duplicates = findDuplicates(now, polls)
   if (!duplicates) return undefined
   const workers = active.map((worker) => consumerFields.of(nodes[worker]))
   const hasOtherCause = strain || workers.some(({ failed }) => failed) || findOverload(now)
   if (hasOtherCause) return undefined
-  const travelling = [...flights.values()].flatMap(({ message }) => ('receipt' in message ? message.message : []))
-  const inUse = [...travelling, ...workers.flatMap(({ holds = [] }) => holds)]
-  const leased = Object.keys(folded.queue.handedOut).map(Number)
-  const isDiscarded = leased.some((message) => !inUse.includes(message))
+  const leased = Object.keys(folded.queue.handedOut)
+  const isDiscarded = listUnattended(now).length > 0
   // Only a poll that finds a message waiting does this, so it goes on until a worker is left without work.
   const isBusy = folded.queue.waiting.length > 0 || leased.length >= active.length
   if (!isDiscarded && (now.wasWorking || !isBusy)) return undefined
@@ -278,6 +286,36 @@ function findBacklog(now: Now): Ruling | undefined {
     en: `${waiting.en}, and the workers are catching up`,
     fr: `${waiting.fr}, et les workers rattrapent leur retard`,
   })
+}
+
+/** The queue still has these messages, although they were processed. It has delivered each of them once. */
+function findLostAcks(now: Now): Ruling | undefined {
+  const { settings, folded, out } = now
+  const count = listUnattended(now).filter((message) => timesProcessed(folded, message) > 0).length
+  if (count === 0) return undefined
+  const cause = counted(
+    count,
+    ['# acknowledgement was lost', '# acknowledgements were lost'],
+    ['# acquittement a été perdu', '# acquittements ont été perdus'],
+  )
+  const fate =
+    settings.deadLetterQueue && settings.maxReceiveCount === 1
+      ? counted(
+          count,
+          ['its message will be dead-lettered', 'their messages will be dead-lettered'],
+          ['son message ira en dead-letter queue', 'leurs messages iront en dead-letter queue'],
+        )
+      : counted(
+          count,
+          ['a card will be charged again', '# cards will be charged again'],
+          ['une carte sera débitée de nouveau', '# cartes seront débitées de nouveau'],
+        )
+  const lease = formatMs(settings.visibilityTimeout)
+  const effect = {
+    en: `${fate.en} after the ${lease.en} visibility timeout`,
+    fr: `${fate.fr} après le délai de visibilité de ${lease.fr}`,
+  }
+  return explain({ level: 'behind', cause, effect }, out && toSentence(out))
 }
 
 function keepingUp({ out }: Now): Ruling {

@@ -200,7 +200,7 @@ function withEnoughBanks(present: Now, settings: TwoPhaseSettings): Ruling {
   if (doubt) return explain({ level: 'partly-down', cause: out, effect }, doubt)
   return say(
     'partly-down',
-    `${out.en}. A transfer that lacks a vote aborts after ${timeout.en}, but those between the other banks can commit.`,
-    `${out.fr}. Un virement auquel il manque un vote est annulé après ${timeout.fr}, mais ceux entre les autres banques restent possibles.`,
+    `${out.en}. A transfer that lacks a vote aborts after ${timeout.en}. Others can commit, unless an account is locked.`,
+    `${out.fr}. Un virement auquel il manque un vote est annulé après ${timeout.fr}. Les autres peuvent aboutir, sauf si un compte est verrouillé.`,
   )
 }
