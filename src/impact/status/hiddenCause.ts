@@ -36,12 +36,16 @@ export function nameHiddenCause(
   if (!named) return undefined
   const hidden = suspects.find((line) => {
     const alone = shareOf(line) > shareOf(named) && ruleAlone(line)
-    return alone && tellsOfHarm(alone) && namesNodesOf(line, alone) && alone.says.en !== ruling.says.en
+    return alone && explainsFailures(alone) && namesNodesOf(line, alone) && alone.says.en !== ruling.says.en
   })
   return hidden && toSentence(joinClauses([describeFault(hidden), describeFault(named)]))
 }
 
 const tellsOfHarm = ({ level, isFallback }: Ruling): boolean => level !== 'working' && !isFallback
+
+/** Rules ask for no count under a fault that fails no request, such as on a server that is out of rotation. */
+const explainsFailures = (ruling: Ruling): boolean =>
+  tellsOfHarm(ruling) && (ruling.level === null || ruling.isCounted === true)
 
 /** Of a node's overlapping errors or slowdowns, only the latest applies. */
 function isReplaced(line: Intervention, { fail, slow }: Faults): boolean {

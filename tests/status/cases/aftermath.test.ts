@@ -3,7 +3,12 @@ import { describe, expect, test } from 'vitest'
 import { type RunDescription, readInput } from '../../../src/api/simulate.ts'
 import { createObserver } from '../../../src/impact/observer.ts'
 import type { Status } from '../../../src/pattern-api/status.ts'
+import { activityFold } from '../../../src/patterns/message-queue/picture/activity.ts'
+import type { QueueTrace } from '../../../src/patterns/message-queue/protocol/trace.ts'
+import { fullTrace } from '../../../src/runs/report/fullTrace.ts'
+import type { Settings } from '../../../src/sim/run.ts'
 import { US_PER_MS, US_PER_S } from '../../../src/sim/time.ts'
+import type { TraceEvent } from '../../../src/sim/trace.ts'
 import { startWhatIf } from '../../patterns/askWhatIf.ts'
 
 const format = (status: Status | null) =>
@@ -27,15 +32,17 @@ describe('a message queue', { tags: 'long' }, () => {
     add(`restart queue at ${Math.floor(until / US_PER_MS)}ms`)
     const outcome = answer()
     const longer = { ...run(), until: outcome.until + 60 * US_PER_S }
-    const { history, violated } = createObserver(longer, pattern)(longer, longer.until)
-    expect(format(history.statusAt(outcome.until))).toMatchInlineSnapshot(`
-      [
-        "degraded: 3 acknowledgements were lost, so 3 cards will be charged again after the 30 s visibility timeout.",
-        "3 acquittements ont été perdus, donc 3 cartes seront débitées de nouveau après le délai de visibilité de 30 s.",
-      ]
-    `)
+    const { history } = createObserver(longer, pattern)(longer, longer.until)
+    expect(format(history.statusAt(outcome.until))).toEqual([
+      'degraded: 3 acknowledgements were lost, so 3 cards will be charged again after the 30 s visibility timeout.',
+      '3 acquittements ont été perdus, donc 3 cartes seront débitées de nouveau après le délai de visibilité de 30 s.',
+    ])
     expect(outcome.says.en).toContain('3 acknowledgements were lost')
-    expect(violated).toMatchInlineSnapshot(`[]`)
+    const folded = [...fullTrace(longer, pattern)].reduce(
+      (activity, event, id) => activityFold.next(activity, event as TraceEvent<QueueTrace>, id),
+      activityFold.start,
+    )
+    expect(folded.duplicates).toBe(3)
   })
 
   const lostAck = {
@@ -60,7 +67,7 @@ describe('a message queue', { tags: 'long' }, () => {
     expect(at(40)[0]).toContain('1 message is in the dead-letter queue')
   })
 
-  test.each([{}, { prefetch: 5 }, { latency: 400 }, { extendLease: true }, { acknowledge: false }])(
+  test.each<Settings>([{}, { prefetch: 5 }, { latency: 400 }, { extendLease: true }, { acknowledge: false }])(
     'loses no acknowledgement in a healthy run, with %j',
     async (parameters) => {
       const { history } = await play({ pattern: 'message-queue', parameters, until: '60s' })
@@ -78,7 +85,7 @@ describe('a MapReduce job under a broken link', { tags: 'long' }, () => {
       'degraded: Worker 1 cannot reach Worker 3, so a task that needs this link fails. 80 attempts have failed so far.',
       expect.stringMatching(/, donc une tâche qui a besoin de ce lien échoue\. Jusqu’ici, 80 tentatives ont échoué\.$/),
     ])
-    expect(lastNodes().find(({ id }) => id === 'coordinator')?.state).toBe('reducing')
+    expect(lastNodes().find(({ id }) => id === 'coordinator')?.state).toBe('running.reducing')
   })
 
   test('does not blame it for an attempt that a crash has lost', async () => {

@@ -75,15 +75,18 @@ function listMixedFaults(pattern: Pattern) {
   const topology = pattern.topology(resolveSettings(pattern, variant, {}), variant, 1)
   const servers = topology.nodes.filter(({ role, member }) => !pattern.roles[role]?.client && member !== 'away')
   const ids = [...new Set([servers.at(-1), servers[1], servers[0]].flatMap((node) => node?.id ?? []))]
+  const canFail = (id: string) => servers.some((node) => node.id === id && pattern.roles[node.role]?.answersErrors)
+  const linesAt = (id: string, linesOf: typeof mildAt) =>
+    linesOf(id).filter((line) => canFail(id) || !line.startsWith('fail'))
   const nameOf = (id: string) => new RegExp(`\\b${nodeNamer(topology, 'en')(id)}\\b`, 'i')
   return ids.flatMap((culprit) =>
-    harmfulAt(culprit).map((harmful) => ({
+    linesAt(culprit, harmfulAt).map((harmful) => ({
       harmful,
       culprit: nameOf(culprit),
       others: ids
         .filter((id) => id !== culprit)
         .toReversed()
-        .flatMap((id) => mildAt(id).map((mild) => ({ mild, bystander: nameOf(id) }))),
+        .flatMap((id) => linesAt(id, mildAt).map((mild) => ({ mild, bystander: nameOf(id) }))),
     })),
   )
 }
