@@ -7,7 +7,7 @@ import { loadPattern } from '../patterns/loadPattern.ts'
 import { readRunFile } from '../runs/files/readRunFile.ts'
 import { loadPatternOf } from '../runs/patternOfRun.ts'
 import { withDesign } from '../runs/subjects/designOfRun.ts'
-import type { DesignDocument } from '../sim/run.ts'
+import type { DesignDocument, Run } from '../sim/run.ts'
 import { createSimulationClient } from '../worker/client.ts'
 import { createFakeWorkers } from '../worker/fakeWorkers.ts'
 import { parseSession, serializeSession } from './persistence/savedSession.ts'
@@ -145,4 +145,17 @@ test.each([
     run: { interventions: [{ ...crash, node: twinNode }] },
     leftOut: [],
   })
+})
+
+test('the same run keeps its statuses and its requests when it is opened again', async () => {
+  const { state, settle, statusHistory } = await openShop()
+  const read = () => ({
+    status: statusHistory()?.statusAt(900_000),
+    marks: [...(statusHistory()?.requests.marks ?? [])],
+  })
+  const before = read()
+  expect(before.status?.says.en).toContain('api-3')
+  await state().open(structuredClone(state().run as Run), { playing: false, atUs: 900_000 })
+  await settle()
+  expect(read()).toEqual(before)
 })

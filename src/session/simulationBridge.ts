@@ -138,13 +138,15 @@ export function createSimulationBridge(
     const nodes = topology.nodes.map(({ id }) => id)
     // The old trace stays until the new one arrives, unless its readers would meet other nodes or another variant's messages.
     const isApproved = maySimulate(run)
-    const isSameProtocol = before.pattern === pattern && before.run?.variant === run.variant
+    // The worker does not send again what it can reuse, even if a link has compiled the same design anew.
+    const isReused = before.run !== null && canReuseSimulation(before.run, run)
+    const isSameProtocol = isReused || (before.pattern === pattern && before.run?.variant === run.variant)
     const keepsTrace =
       isApproved && isSameProtocol && before.topology?.nodes.map(({ id }) => id).join() === nodes.join()
     if (!keepsTrace) traceWindow.reset(nodes)
     traceWindow.expectNewRun()
     pendingBatch = null
-    if (history && keepsTrace && before.run && canReuseSimulation(before.run, run)) history.edit(run)
+    if (history && keepsTrace && isReused) history.edit(run)
     else history = startStatusHistory(run, pattern, traceWindow.recording)
     set({
       status: !isApproved ? 'unapproved' : keepsTrace && before.status === 'ready' ? 'ready' : 'loading',
