@@ -1,6 +1,6 @@
 // Lists what the user has changed since a run was opened, each change with the edit that takes it back.
 import type { Pattern } from '../pattern-api/definePattern.ts'
-import { resolveSettings } from '../pattern-api/settings.ts'
+import { appliesToVariant, resolveSettings } from '../pattern-api/settings.ts'
 import { twinOf } from '../runs/comparison.ts'
 import { isSameUpToEnd } from '../runs/scripts/situationOf.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
@@ -40,9 +40,11 @@ function listSettings(opened: Run, run: Run, pattern: Pattern): Change[] {
     return { ...current, variant: opened.variant, parameters: { ...opened.parameters, ...parameters } }
   }
   const changes: Change[] = run.variant === opened.variant ? [] : [{ kind: 'variant', revert: restoreVariant }]
-  for (const [id, value] of Object.entries(resolveSettings(pattern, run.variant, run.parameters))) {
-    const before = original[id]
-    if (before !== undefined && before !== value)
+  const settings = resolveSettings(pattern, run.variant, run.parameters)
+  // A story's step can hold a setting that only its other steps use.
+  for (const { id } of pattern.parameters.filter((parameter) => appliesToVariant(parameter, run.variant))) {
+    const [before, value] = [original[id], settings[id]]
+    if (before !== undefined && value !== undefined && before !== value)
       changes.push({ kind: 'parameter', id, value, revert: setParameter(pattern, id, before) })
   }
   if (run.seed !== opened.seed) changes.push({ kind: 'seed', revert: (current) => ({ ...current, seed: opened.seed }) })
