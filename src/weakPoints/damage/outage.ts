@@ -29,7 +29,7 @@ export interface Sample {
   readonly endUs?: number
 }
 
-type Counts = Pick<Outage, 'requests' | 'missed'>
+export type Counts = Pick<Outage, 'requests' | 'missed'>
 
 /** `percent` is the success that its strictest objective wants. `saved` counts the requests that only succeeded after the period. */
 type RouteLosses = Outage & { readonly percent: number; readonly saved: number }

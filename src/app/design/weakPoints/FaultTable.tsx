@@ -169,7 +169,7 @@ function CellButton({ design, cell, previous, chosen, isTabStop, onChoose, onFoc
           {status === 'unfinished' || status === 'declining' ? text(short) : `⚠ ${text(short)}`}
         </span>
       ))}
-      {change && (
+      {(change === 'better' || change === 'worse') && (
         <span className={css.change} data-change={change}>
           <Icon name="arrowRight" size={12} />
         </span>

@@ -20,6 +20,7 @@ import { CellReport } from './CellReport.tsx'
 import { acceptFaults, applyRemedy, comparedCell, playFaults } from './cellActions.ts'
 import {
   type Cell,
+  type Change,
   casesOf,
   cellOfRun,
   changeOf,
@@ -243,7 +244,7 @@ function Hint({ design, cells, previous, isChallenge }: HintProps) {
   const titleOf = useCellTitle(design)
   if (previous.length === 0 || !hasAllVerdicts(cells))
     return <span>{isChallenge ? t.chooseToRead : t.chooseToWatch}</span>
-  const changed = (change: 'better' | 'worse') => shown.filter((cell) => changeOf(cell, previous) === change)
+  const changed = (change: Change) => shown.filter((cell) => changeOf(cell, previous) === change)
   const worse = changed('worse').map((cell) => {
     const fewer = fewerLossesOf(cell, previous)
     return fewer ? t.missesWithFewerLosses(titleOf(cell), fewer.before, fewer.now) : titleOf(cell)
@@ -251,5 +252,13 @@ function Hint({ design, cells, previous, isChallenge }: HintProps) {
   const summary = cells.some((cell) => hasOtherLength(cell, previous))
     ? t.otherLength
     : t.sinceChange(changed('better').length, worse.length)
-  return <span>{worse.length === 0 ? summary : `${summary} ${t.worse(worse.join(' · '))}`}</span>
+  const tell = (sentence: (cells: string) => string, titles: readonly string[]) =>
+    titles.length > 0 ? sentence(titles.join(' · ')) : []
+  const sentences = [
+    summary,
+    tell(t.worse, worse),
+    tell(t.nowMisses, changed('nowMisses').map(titleOf)),
+    tell(t.nowMeets, changed('nowMeets').map(titleOf)),
+  ]
+  return <span>{sentences.flat().join(' ')}</span>
 }

@@ -7,7 +7,8 @@ import { printIntervention } from '../../../sim/interventions/syntax/print.ts'
 import type { Run } from '../../../sim/run.ts'
 import { allFaultsOf, type Fault, isSystemFault, lastEndUs } from '../../../weakPoints/cases/faults.ts'
 import type { CaseResult, Table } from '../../../weakPoints/cases/table.ts'
-import { chancePoints } from '../../../weakPoints/damage/outage.ts'
+import { type Counts, chancePoints, lostPercent } from '../../../weakPoints/damage/outage.ts'
+import { isRate } from '../../../weakPoints/damage/severity.ts'
 import { CLEAR_POINTS } from '../../../weakPoints/damage/violations.ts'
 import { inCatalogueOrder } from '../../../weakPoints/remedies/catalogue.ts'
 import type { Advice } from '../../../weakPoints/remedies/findRemedies.ts'
@@ -15,6 +16,7 @@ import type { TestedRemedy } from '../../../weakPoints/remedies/tryRemedy.ts'
 import { type Outcome, shownWarnings } from '../../../weakPoints/report/findings.ts'
 import { harmOf, type RankedCase, type RankedSystemCase } from '../../../weakPoints/report/ranking.ts'
 import { isUnfinishedWork } from '../../../weakPoints/warnings/warnings.ts'
+import type { Outage } from '../../../weakPoints/weakPoints.ts'
 import {
   causedViolations,
   idsWith,
@@ -156,17 +158,22 @@ export function hasOtherLength(cell: Cell, previous: readonly Cell[]): boolean {
   return cell.fault?.kind !== 'rolling-restart' && lastEndUs(before.interventions) !== lastEndUs(cell.interventions)
 }
 
+/** With `nowMisses` and `nowMeets`, a verdict has changed, but by so few requests that it may be chance. */
+export type Change = 'better' | 'worse' | 'nowMeets' | 'nowMisses'
+
 /**
  * A cell is `worse` if it misses an objective that it did not, even if it now meets another, or if it is new, like a standby's.
  * Then its figure decides.
  */
-export function changeOf(cell: Cell, previous: readonly Cell[]): 'better' | 'worse' | null {
+export function changeOf(cell: Cell, previous: readonly Cell[]): Change | null {
   const { result } = cell
   const before = counterpartOf(cell, previous)?.result
   if (!result || previous.length === 0) return null
-  if (missesMore(result, before)) return 'worse'
-  if (!before || hasOtherLength(cell, previous)) return null
-  if (idsWith('held', result).some((objective) => before.verdicts[objective] === 'violated')) return 'better'
+  const isComparable = before && !hasOtherLength(cell, previous)
+  if (missesMore(result, before)) return isComparable && mayMissByChance(result, before) ? 'nowMisses' : 'worse'
+  if (!isComparable) return null
+  if (idsWith('held', result).some((objective) => before.verdicts[objective] === 'violated'))
+    return mayMissByChance(before, result) ? 'nowMeets' : 'better'
   const gain = harmOf(before) - harmOf(result)
   const noise = Math.max(CLEAR_POINTS, chancePoints(before.outage, result.outage))
   if (Math.abs(gain) <= noise || worstVerdict([result]) === 'untested') return null
@@ -184,6 +191,20 @@ export function fewerLossesOf(cell: Cell, previous: readonly Cell[]): Record<'be
   return result.losses.missed < before.losses.missed
     ? { before: before.losses.missed, now: result.losses.missed }
     : null
+}
+
+/** True if only success rates are missed in `missing` and not in `other`, and no route's losses differ by more than chance. */
+function mayMissByChance(missing: CaseResult, other: CaseResult): boolean {
+  const changed = missing.violations.filter(({ objective }) => other.verdicts[objective] !== 'violated')
+  if (changed.length === 0 || !changed.every(({ severity }) => isRate(severity))) return false
+  const isAlike = (a: Counts, b: Counts) => Math.abs(lostPercent(a) - lostPercent(b)) <= chancePoints(a, b)
+  const counterpart = ({ client, route }: Outage) =>
+    other.losses.routes.find((one) => one.client === client && one.route === route)
+  return (
+    !missing.collapse === !other.collapse &&
+    isAlike(missing.losses, other.losses) &&
+    missing.losses.routes.every((route) => isAlike(route, counterpart(route) ?? route))
+  )
 }
 
 function missesMore(result: CaseResult, before: CaseResult | null | undefined): boolean {

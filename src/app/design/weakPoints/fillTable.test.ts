@@ -194,6 +194,23 @@ test('a share of missed requests only gets an arrow if chance cannot explain its
   expect(changeOf(losing(54, 160), [losing(120, 160)])).toBe('better')
 })
 
+test('a verdict that a few requests have changed is told, but is not clear', () => {
+  const text = { en: '', fr: '' }
+  const none = { bottleneck: null, mainClient: null, failover: null, spentBudget: null }
+  const cause = { text, summary: text, steps: [], failures: [], time: [], ...none }
+  const losing = (missed: number, unit?: 'success-percent' | 'lost-writes'): Cell => {
+    const { result, ...cell } = cellWith({ a: unit ? 'violated' : 'held' })
+    const violations = unit ? [{ objective: 'a', at: 0, severity: { unit, value: 97 }, needsFault: true, cause }] : []
+    return { ...cell, result: result && { ...result, violations, losses: { ...result.losses, requests: 405, missed } } }
+  }
+  expect(changeOf(losing(2, 'success-percent'), [losing(3)])).toBe('nowMisses')
+  expect(changeOf(losing(4, 'success-percent'), [losing(0)])).toBe('nowMisses')
+  expect(changeOf(losing(0), [losing(4, 'success-percent')])).toBe('nowMeets')
+  expect(changeOf(losing(40, 'success-percent'), [losing(0)])).toBe('worse')
+  expect(changeOf(losing(0), [losing(40, 'success-percent')])).toBe('better')
+  expect(changeOf(losing(0, 'lost-writes'), [losing(0)])).toBe('worse')
+})
+
 test('a cell is only better if it meets an objective that it missed, and misses no new one', () => {
   const before = [cellWith({ a: 'violated', b: 'held' })]
   expect(changeOf(cellWith({ a: 'held', b: 'held' }), before)).toBe('better')

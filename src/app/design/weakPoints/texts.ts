@@ -29,7 +29,14 @@ const en = {
   worse: (cells: string) => `Worse than before: ${cells}.`,
   missesWithFewerLosses: (cell: string, before: number, now: number) =>
     `${cell} (now misses an objective, although failed or late requests drop from ${before} to ${now})`,
-  changes: { better: 'better than before', worse: 'worse than before' },
+  nowMisses: (cells: string) => `An objective is now missed, possibly by chance: ${cells}.`,
+  nowMeets: (cells: string) => `An objective is now met, possibly by chance: ${cells}.`,
+  changes: {
+    better: 'better than before',
+    worse: 'worse than before',
+    nowMeets: 'now meets an objective, possibly by chance',
+    nowMisses: 'now misses an objective, possibly by chance',
+  },
 
   table: 'Objectives under each fault',
   measure: 'Success by route',
@@ -128,7 +135,14 @@ const fr: typeof en = {
   worse: (cells) => `Moins bien qu’avant : ${cells}.`,
   missesWithFewerLosses: (cell, before, now) =>
     `${cell} (un objectif est désormais manqué, même si les requêtes en échec ou en retard passent de ${before} à ${now})`,
-  changes: { better: 'mieux qu’avant', worse: 'moins bien qu’avant' },
+  nowMisses: (cells) => `Un objectif est désormais manqué, peut-être par hasard : ${cells}.`,
+  nowMeets: (cells) => `Un objectif est désormais atteint, peut-être par hasard : ${cells}.`,
+  changes: {
+    better: 'mieux qu’avant',
+    worse: 'moins bien qu’avant',
+    nowMeets: 'objectif désormais atteint, peut-être par hasard',
+    nowMisses: 'objectif désormais manqué, peut-être par hasard',
+  },
 
   table: 'Objectifs pour chaque panne',
   measure: 'Réussite par route',
