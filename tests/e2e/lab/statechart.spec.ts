@@ -170,3 +170,60 @@ test('on the projector, a node’s menu opens its chart, and closing it returns 
   await expect(headline).toHaveText(caption)
   await expect(page).toHaveURL(address)
 })
+
+async function projectChart(page: Page, step: string, node: RegExp) {
+  const { dialog, labels } = labOf(page)
+  const { next, showAnswer } = labels.walkthrough
+  await page.goto(`./#/${step}`)
+  await expect(page.getByRole('button', { name: new RegExp(`^(${next}|${showAnswer})$`) })).toBeVisible()
+  await page.keyboard.press('p')
+  await page.keyboard.press('w')
+  await page.keyboard.press('End')
+  await page.getByRole('main').getByRole('button', { name: node }).press('Enter')
+  await page.getByRole('menuitem', { name: /^Statechart of / }).press('Enter')
+  return { dialog, told: dialog.locator('[aria-live]'), current: dialog.getByRole('button', { name: /current state/ }) }
+}
+
+const FENCING = 'split-brain?story=leader-who-overslept&step=fencing-token'
+
+test('two transitions of one instant each get their step, in both directions', async ({ page }) => {
+  const { told, current } = await projectChart(page, FENCING, /^Server A, /)
+  await expect(told).toContainText('fenced → ')
+  await page.keyboard.press('ArrowLeft')
+  for (const key of ['ArrowLeft', 'ArrowRight']) {
+    await page.keyboard.press(key)
+    await expect(told).toContainText('leader → fenced')
+    await expect(current).toHaveAccessibleName(/^fenced/)
+    await page.keyboard.press(key)
+    await expect(current).toHaveAccessibleName(key === 'ArrowLeft' ? /^leader/ : /^(?!fenced|leader)/)
+  }
+})
+
+test('the speaker window steps through a projected chart, which has no code', async ({ page }) => {
+  const { dialog, told } = await projectChart(page, FENCING, /^Server A, /)
+  await page.keyboard.press('Escape')
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')])
+  await page
+    .getByRole('main')
+    .getByRole('button', { name: /^Server A, / })
+    .press('Enter')
+  await page.getByRole('menuitem', { name: /^Statechart of / }).press('Enter')
+  await expect(told).toContainText('fenced → ')
+  await expect(dialog).not.toContainText(/\[|All transitions/)
+  await expect(speaker.getByRole('heading', { level: 1 })).toBeVisible()
+  await speaker.keyboard.press('ArrowLeft')
+  await speaker.getByRole('button', { name: 'Back' }).click()
+  await expect(told).toContainText('leader → fenced')
+  await speaker.getByRole('button', { name: 'Next' }).click()
+  await expect(told).toContainText('fenced → ')
+})
+
+test('a crashed node’s chart says why no state is lit', async ({ page }) => {
+  const { dialog, current, previous } = await enlarge(page, '#/leader-election?do=crash+n1+at+1s&at=1s', 'n1')
+  const note = dialog.getByText(detailTexts.en.crashed)
+  await expect(note).toBeInViewport()
+  await expect(current).toHaveCount(0)
+  await previous.click()
+  await expect(current).toBeVisible()
+  await expect(note).toHaveCount(0)
+})

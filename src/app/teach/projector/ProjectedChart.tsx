@@ -22,7 +22,7 @@ export function ProjectedChart({ pattern, run }: { readonly pattern: Pattern; re
   const role = spec && pattern.roles[spec.role]
   if (!spec || !node || !role) return null
   const { instances, machine } = role
-  const props = { pattern, spec, role, eventCount: snapshot.index }
+  const props = { pattern, spec, role, node, eventCount: snapshot.index }
   const renderDialog = (live: LiveChart) => <ChartDialog live={live} />
   if (instances)
     return (
@@ -32,7 +32,7 @@ export function ProjectedChart({ pattern, run }: { readonly pattern: Pattern; re
     )
   if (!hasStatechart(machine)) return null
   return (
-    <StatechartSection {...props} run={run} machine={machine} node={node} t={t}>
+    <StatechartSection {...props} run={run} machine={machine} t={t}>
       {renderDialog}
     </StatechartSection>
   )

@@ -54,9 +54,9 @@ export function recentInstances({ ids, recent }: InstanceIndex, eventCount: numb
   return recent[countBefore(ids, eventCount) - 1] ?? []
 }
 
-/** Returns the times (µs) at which an instance changes state, or at which any does if none is given. */
-export function changeTimesOf({ recent }: InstanceIndex, instance?: number): number[] {
+/** Returns the changes of an instance in order, or those of all if none is given. */
+export function listInstanceChanges({ recent }: InstanceIndex, instance?: number): InstanceChange[] {
   return recent.flatMap(([change]) =>
-    change && (instance === undefined || change.instance === instance) ? change.t : [],
+    change && (instance === undefined || change.instance === instance) ? change : [],
   )
 }

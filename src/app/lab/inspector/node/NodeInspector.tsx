@@ -59,6 +59,7 @@ export function NodeInspector({ pattern, run, topology, spec, children }: Props)
           {role.instances && (
             <InstanceSection
               pattern={pattern}
+              node={node}
               spec={spec}
               role={role}
               instances={role.instances}

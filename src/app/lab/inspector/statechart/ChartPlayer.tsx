@@ -10,22 +10,26 @@ import { ShortcutButton } from '../../playbackBar/ShortcutButton.tsx'
 import { detailTexts } from '../detailTexts.ts'
 import { findStop } from './findStop.ts'
 import css from './StatechartDialog.module.css'
+import type { Steps } from './useSteps.ts'
 
 /** A presenter's remote sends the page keys. */
 const STEP_KEYS: Readonly<Record<string, 1 | -1>> = { ArrowLeft: -1, PageUp: -1, ArrowRight: 1, PageDown: 1 }
 
-export function ChartPlayer({ stops }: { readonly stops: readonly number[] }) {
+export function ChartPlayer({ steps }: { readonly steps: Steps }) {
   const { playback } = useMessages()
   const details = useTexts(detailTexts)
-  const { t } = useFrame()
+  const { t, playing } = useFrame()
+  const { times, stop, setStop } = steps
+  // Playback and the rest of the page show an instant's last transition.
+  useEffect(() => (playing ? undefined : () => setStop(undefined)), [playing, setStop])
   useEffect(() => {
-    const listener = (event: KeyboardEvent) => handleKey(event, stops)
+    const listener = (event: KeyboardEvent) => handleKey(event, steps)
     addEventListener('keydown', listener)
     return () => removeEventListener('keydown', listener)
-  }, [stops])
+  }, [steps])
   const stepProps = (direction: 1 | -1) => ({
-    'aria-disabled': findStop(stops, t, direction, loadedPart()) === undefined,
-    onClick: () => step(stops, direction),
+    'aria-disabled': findStop(times, stop ?? { t }, direction, loadedPart()) === undefined,
+    onClick: () => step(steps, direction),
   })
   return (
     <fieldset className={css.player} aria-label={playback.label}>
@@ -44,18 +48,22 @@ function loadedPart() {
   return { events, reachesEnd: (Boolean(limit) || frontier >= (run?.until ?? 0)) && isBuffered(frontier) }
 }
 
-function step(stops: readonly number[], direction: 1 | -1): void {
-  const stop = findStop(stops, playhead(), direction, loadedPart())
-  if (stop !== undefined) pauseAt(stop)
+function step({ times, stop, setStop }: Steps, direction: 1 | -1): void {
+  const next = findStop(times, stop ?? { t: playhead() }, direction, loadedPart())
+  if (!next) return
+  pauseAt(next.t)
+  setStop(next)
 }
 
 /** Steps or plays, unless the element that has the focus uses that key itself. */
-function handleKey(event: KeyboardEvent, stops: readonly number[]): void {
+function handleKey(event: KeyboardEvent, steps: Steps): void {
   const { key, target, altKey, ctrlKey, metaKey } = event
-  if (event.defaultPrevented || altKey || ctrlKey || metaKey || !(target instanceof Element)) return
+  if (event.defaultPrevented || altKey || ctrlKey || metaKey) return
+  // A key from the speaker window has no element as its target.
+  const isOn = (selector: string) => target instanceof Element && target.matches(selector)
   const direction = STEP_KEYS[key]
-  if (direction && !target.matches('input, [data-scrolls=true]')) step(stops, direction)
-  else if (key === ' ' && !target.matches('input, button, summary')) usePlayback.getState().toggle()
+  if (direction && !isOn('input, [data-scrolls=true]')) step(steps, direction)
+  else if (key === ' ' && !isOn('input, button, summary')) usePlayback.getState().toggle()
   else return
   event.preventDefault()
 }

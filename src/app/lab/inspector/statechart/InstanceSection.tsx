@@ -5,27 +5,30 @@ import type { Instances, Role } from '../../../../pattern-api/role.ts'
 import { activeStates } from '../../../../sim/machine/inferTransitions.ts'
 import { statechartOf } from '../../../../sim/machine/statechart.ts'
 import type { NodeSpec } from '../../../../sim/model.ts'
+import type { NodeSnapshot } from '../../../../sim/replay/nodeSnapshot.ts'
 import { createLabeller } from '../../../../view/statechart/labeller.ts'
 import { Segmented } from '../../../ui/components/Segmented.tsx'
 import { useMessages } from '../../../ui/i18n/messages.ts'
-import { changeTimesOf, indexInstances, recentInstances } from '../indexes/instances.ts'
+import { indexInstances, listInstanceChanges, recentInstances } from '../indexes/instances.ts'
 import { useTraceIndex } from '../indexes/useTraceIndex.ts'
 import type { InspectorProps } from '../props.ts'
 import { LastTransition } from './LastTransition.tsx'
 import type { LiveChart } from './liveChart.ts'
 import css from './Statechart.module.css'
 import { useLastTransition } from './useLastTransition.ts'
+import { useSteps } from './useSteps.ts'
 
 interface Props extends Pick<InspectorProps, 'pattern'> {
   readonly spec: NodeSpec
   readonly role: Role
   readonly instances: Instances
+  readonly node: NodeSnapshot
   /** The number of trace events up to the playhead. */
   readonly eventCount: number
   readonly children: (live: LiveChart) => ReactNode
 }
 
-export function InstanceSection({ pattern, spec, role, instances, eventCount, children }: Props) {
+export function InstanceSection({ pattern, spec, role, instances, node, eventCount, children }: Props) {
   const { language } = useMessages()
   const [picked, pick] = useState<string | null>(null)
   const chart = statechartOf(instances.machine)
@@ -34,7 +37,9 @@ export function InstanceSection({ pattern, spec, role, instances, eventCount, ch
   const index = useTraceIndex(useMemo(() => indexInstances(spec.id, instances), [spec.id, instances]))
   const recent = recentInstances(index, eventCount)
   const followed = recent.find(({ instance }) => String(instance) === picked)
-  const shown = followed ?? recent[0]
+  const changes = listInstanceChanges(index, followed?.instance)
+  const steps = useSteps(changes.map(({ t }) => t))
+  const shown = changes[steps.index] ?? followed ?? recent[0]
   const active = useMemo(() => (shown ? activeStates(chart, shown.state) : new Set<string>()), [chart, shown])
   const last = useLastTransition(chart, shown)
   const title = instances.title[language]
@@ -42,18 +47,21 @@ export function InstanceSection({ pattern, spec, role, instances, eventCount, ch
   const choices = recent
     .toSorted((a, b) => a.instance - b.instance)
     .map(({ instance }) => ({ value: String(instance), title: `#${instance}` }))
+  function follow(instance: string): void {
+    pick(instance)
+    steps.setStop(undefined)
+  }
   const caption = (
     <>
       {shown && choices.length > 1 && (
         <div className={css.instances}>
-          <Segmented label={title} value={String(shown.instance)} choices={choices} onChange={pick} />
+          <Segmented label={title} value={String(shown.instance)} choices={choices} onChange={follow} />
         </div>
       )}
       <LastTransition pattern={pattern} spec={spec} role={role} chart={chart} labeller={labeller} last={last} />
     </>
   )
   const { highlighted, taken } = last
-  const stops = changeTimesOf(index, followed?.instance)
   return children({
     heading: name,
     name,
@@ -64,7 +72,8 @@ export function InstanceSection({ pattern, spec, role, instances, eventCount, ch
     active,
     highlighted,
     taken,
-    stops,
+    steps,
+    isCrashed: !shown && node.status === 'crashed',
     caption,
   })
 }

@@ -1,5 +1,5 @@
 // Tells a statechart's last transition: the pattern's caption for it, then its source and target, its time, its words
-// and its trigger.
+// and its trigger. The projector leaves out the code: the names of timers and guards.
 
 import { useMemo } from 'react'
 import type { Role } from '../../../../pattern-api/role.ts'
@@ -22,6 +22,7 @@ import { useWording } from '../../../display/narration/useWording.ts'
 import { TimeButton } from '../../../display/playback/TimeButton.tsx'
 import { useAtPlayhead } from '../../../display/playback/useFrame.ts'
 import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
+import { useScreenHas } from '../../../ui/state/screenMode.ts'
 import { type DetailTexts, detailTexts } from '../detailTexts.ts'
 import type { InspectorProps } from '../props.ts'
 import css from './Statechart.module.css'
@@ -39,6 +40,7 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
   const m = useMessages()
   const details = useTexts(detailTexts)
   const wording = useWording()
+  const showsCode = !useScreenHas('slides')
   const { stateChange, cause } = last
   // A write to disk can come between a trigger and the event that reveals its transition.
   const caption = useAtPlayhead(
@@ -60,8 +62,10 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
     stateChange.previous === null ? target : details.change(withSubject(stateChange.previous, subjects[0]), target)
   const words = last.arrows.map(labeller.words).filter((text) => text !== '')
   const explanation = [
-    describeTrigger(cause, actionsOf(spec, role), pattern.messages, wording),
-    ...describeGuards(last, chart, labeller, details),
+    cause?.type === 'timer.fired' && !showsCode
+      ? details.afterTimer
+      : describeTrigger(cause, actionsOf(spec, role), pattern.messages, wording),
+    ...(showsCode ? describeGuards(last, chart, labeller, details) : []),
   ]
     .filter((part) => part !== '')
     .join(' ')

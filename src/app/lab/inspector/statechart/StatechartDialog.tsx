@@ -1,7 +1,9 @@
 // An enlarged statechart, which fills the window and can be played.
 import { usePlayback } from '../../../../session/playback/playback.ts'
 import { Dialog } from '../../../ui/dialog/Dialog.tsx'
+import { useScreenHas } from '../../../ui/state/screenMode.ts'
 import { ChartPlayer } from './ChartPlayer.tsx'
+import { CrashNote } from './CrashNote.tsx'
 import type { LiveChart } from './liveChart.ts'
 import css from './StatechartDialog.module.css'
 import { TransitionDetails } from './TransitionDetails.tsx'
@@ -15,17 +17,18 @@ interface Props {
 
 export function StatechartDialog({ live, chartProps, onClose }: Props) {
   const playing = usePlayback((playback) => playback.playing)
+  const isProjected = useScreenHas('slides')
   return (
     <Dialog title={live.name} width="window" onClose={onClose}>
-      <div className={css.layout}>
-        <ChartPlayer stops={live.stops} />
-        <ZoomableChart {...chartProps} />
+      <div className={css.layout} data-projected={isProjected}>
+        <ChartPlayer steps={live.steps} />
+        <ZoomableChart {...chartProps}>{live.isCrashed && <CrashNote />}</ZoomableChart>
         <div className={css.side}>
           {/* A screen reader announces the last transition after a step, but not during playback. */}
           <div className={css.lastTransition} aria-live={playing ? 'off' : 'polite'} aria-atomic>
             {live.caption}
           </div>
-          <TransitionDetails live={live} selected={chartProps.selected} />
+          {!isProjected && <TransitionDetails live={live} selected={chartProps.selected} />}
         </div>
       </div>
     </Dialog>

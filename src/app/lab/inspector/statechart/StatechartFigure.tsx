@@ -6,6 +6,7 @@ import { useSize } from '../../../../view/useSize.ts'
 import { IconButton } from '../../../ui/components/IconButton.tsx'
 import { useTexts } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'
+import { CrashNote } from './CrashNote.tsx'
 import type { LiveChart } from './liveChart.ts'
 import css from './Statechart.module.css'
 import { StatechartDialog } from './StatechartDialog.tsx'
@@ -24,6 +25,7 @@ export function StatechartFigure({ live }: { readonly live: LiveChart }) {
     <figure className={css.figure} aria-label={name}>
       <div className={css.top}>
         <h4>{heading}</h4>
+        {live.isCrashed && <CrashNote />}
         <IconButton
           icon="enlarge"
           size={16}

@@ -19,6 +19,7 @@ import { LastTransition } from './LastTransition.tsx'
 import type { LiveChart } from './liveChart.ts'
 import { useCoverage } from './useCoverage.ts'
 import { useLastTransition } from './useLastTransition.ts'
+import { useSteps } from './useSteps.ts'
 
 interface Props extends Pick<InspectorProps, 'pattern' | 'run'> {
   readonly spec: NodeSpec
@@ -49,10 +50,13 @@ export function StatechartSection({ pattern, run, spec, role, machine, node, eve
     () => createLabeller({ states: role.states, arrows: role.arrows?.(settings, variant) }, m.language),
     [role, settings, variant, m.language],
   )
-  const active = useMemo(() => activeStates(chart, node.state), [chart, node.state])
   const tone = useMemo(() => (state: string) => role.states[state]?.tone ?? 'neutral', [role])
   const index = useTraceIndex(useMemo(() => indexStateChanges(spec.id, wholeChart), [spec.id, wholeChart]))
-  const last = useLastTransition(chart, lastStateChange(index, eventCount))
+  const steps = useSteps(index.changes.map((change) => change.t))
+  const stepped = index.changes[steps.index]
+  const last = useLastTransition(chart, stepped ?? lastStateChange(index, eventCount))
+  const state = stepped ? (stepped.state ?? '') : node.state
+  const active = useMemo(() => activeStates(chart, state), [chart, state])
   const coverage = useCoverage(pattern.card.id, spec.role, wholeChart, t)
   return children({
     heading: text(role.title),
@@ -65,7 +69,8 @@ export function StatechartSection({ pattern, run, spec, role, machine, node, eve
     highlighted: last.highlighted,
     taken: last.taken,
     coverage,
-    stops: index.changes.map((change) => change.t),
+    steps,
+    isCrashed: stepped ? stepped.state === null : node.status === 'crashed',
     caption: <LastTransition pattern={pattern} spec={spec} role={role} chart={chart} labeller={labeller} last={last} />,
   })
 }

@@ -1,6 +1,6 @@
 // A statechart with all its labels, which fills its frame until the user zooms.
 import { sort } from 'd3-array'
-import { useMemo, useRef, useState } from 'react'
+import { type PropsWithChildren, useMemo, useRef, useState } from 'react'
 import { fitFullChart } from '../../../../view/statechart/fitChart.ts'
 import { Statechart, type StatechartProps } from '../../../../view/statechart/Statechart.tsx'
 import { useSize } from '../../../../view/useSize.ts'
@@ -14,7 +14,8 @@ export type ZoomableChartProps = Omit<StatechartProps, 'layout' | 'availableWidt
 
 const ZOOM_LEVELS = [0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 2.5, 3]
 
-export function ZoomableChart(props: ZoomableChartProps) {
+/** Its children go in a corner of the frame. */
+export function ZoomableChart({ children, ...props }: PropsWithChildren<ZoomableChartProps>) {
   const { chart, labeller, name, active } = props
   const { format } = useMessages()
   const details = useTexts(detailTexts)
@@ -50,6 +51,7 @@ export function ZoomableChart(props: ZoomableChartProps) {
         >
           {size.width > 0 && <Statechart {...props} layout={layout} availableWidth={0} zoom={zoom} />}
         </section>
+        <div className={css.corner}>{children}</div>
       </div>
       <div className={css.zoom}>
         <IconButton icon="minus" title={details.zoomOut} {...zoomProps(-1)} />

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import type { StatechartProps } from '../../../../view/statechart/Statechart.tsx'
 import type { CoverageView } from './useCoverage.ts'
+import type { Steps } from './useSteps.ts'
 
 /** A statechart at the playhead, which the inspector shows as a figure, and the whole window as a dialog. */
 export interface LiveChart extends Pick<StatechartProps, 'chart' | 'labeller' | 'name' | 'tone' | 'active' | 'taken'> {
@@ -10,8 +11,10 @@ export interface LiveChart extends Pick<StatechartProps, 'chart' | 'labeller' | 
   /** The ids of the transitions that may have been taken last. */
   readonly highlighted: ReadonlySet<number>
   readonly coverage?: CoverageView
-  /** The times (µs) of the transitions that the dialog steps to, in order. */
-  readonly stops: readonly number[]
+  /** The transitions that the dialog steps to. */
+  readonly steps: Steps
+  /** A crashed node is in no state. */
+  readonly isCrashed: boolean
   /** Tells the last transition, next to the drawing. */
   readonly caption: ReactNode
 }

@@ -1,0 +1,8 @@
+import { useTexts } from '../../../ui/i18n/messages.ts'
+import { detailTexts } from '../detailTexts.ts'
+import css from './Statechart.module.css'
+
+/** Says why no state is lit. */
+export function CrashNote() {
+  return <p className={css.crashNote}>{useTexts(detailTexts).crashed}</p>
+}
