@@ -3,7 +3,7 @@ import type { Caption } from '../pattern-api/caption.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
 import { fullTrace } from '../runs/report/fullTrace.ts'
-import type { OwnLine } from '../runs/scripts/storyScript.ts'
+import type { TimedLine } from '../runs/scripts/storyScript.ts'
 import type { Topology } from '../sim/model.ts'
 import type { Run } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
@@ -17,7 +17,7 @@ export interface Consequence {
 type RawCaption = Caption & Consequence
 
 /** Returns the first two new captions and the last, plus any that coincides with one of the user's lines. */
-export function findConsequences(baseline: Run, run: Run, pattern: Pattern, own: readonly OwnLine[]): Consequence[] {
+export function findConsequences(baseline: Run, run: Run, pattern: Pattern, own: readonly TimedLine[]): Consequence[] {
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
   const known = new Set(listCaptions(baseline, pattern).map((caption) => gistOf(caption, topology)))
   const news: RawCaption[] = []

@@ -1,9 +1,13 @@
 // The captions that every pattern gets: faults and their ends, nodes that join or leave, and violated claims. A caption
 // from the pattern at the same instant takes precedence, except that a crash never hides the damage to a disk.
 import type { Claim } from '../sim/claim.ts'
-import type { Intervention } from '../sim/intervention.ts'
 import { parseLine } from '../sim/interventions/syntax/parse.ts'
-import { describeFaultEnd, describeFaultStart, hasCaption } from '../sim/interventions/wording/describeFault.ts'
+import {
+  describeFaultEnd,
+  describeFaultStart,
+  endingOf,
+  hasCaption,
+} from '../sim/interventions/wording/describeFault.ts'
 import type { NodeSpec } from '../sim/model.ts'
 import type { TraceEvent } from '../sim/trace.ts'
 import { formatDuration } from '../text/durations.ts'
@@ -129,13 +133,10 @@ function nextDown(down: CaptionState['down'], event: TraceEvent): CaptionState['
   return event.type === 'node.restarted' ? down.filter((node) => node !== event.node) : down
 }
 
-const endingOf = (fault: Intervention): string | undefined =>
-  hasCaption(fault) ? describeFaultEnd(fault, { en: '', fr: '' })?.en : undefined
-
 function nextEndings(endings: CaptionState['endings'], event: TraceEvent): CaptionState['endings'] {
   if (event.type !== 'intervention' && event.type !== 'intervention.ended') return endings
   const parsed = parseLine(event.text)
-  const ending = parsed.ok ? endingOf(parsed.intervention) : undefined
+  const ending = parsed.ok && hasCaption(parsed.intervention) ? endingOf(parsed.intervention) : undefined
   if (ending === undefined) return endings
   return event.type === 'intervention' ? [...endings, ending] : endings.toSpliced(endings.indexOf(ending), 1)
 }

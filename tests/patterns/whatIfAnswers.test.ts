@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { createObserver } from '../../src/impact/observer.ts'
 import { withRepairs } from '../../src/impact/withRepairs.ts'
 import { checkRun } from '../../src/runs/reading/checkRun.ts'
-import { baselineOf, hasStoppedScript, listLaterFaults, listOwnLines } from '../../src/runs/scripts/storyScript.ts'
+import { baselineOf, hasStoppedScript, listLaterLines, listOwnLines } from '../../src/runs/scripts/storyScript.ts'
 import { addInterventions } from '../../src/session/edits.ts'
 import { runWithLine } from '../../src/session/linesTakenOver.ts'
 import { startTime } from '../../src/sim/intervention.ts'
@@ -208,10 +208,26 @@ describe('the story’s script', () => {
 
   test('has faults after the step, until the user’s own fault stops them', async () => {
     const { story, run, pattern, t, add } = await startWhatIf('partitioned-log/one-consumer-too-many', 'idle-consumer')
-    const listAfter = (us: number) => listLaterFaults(story, run(), pattern, us).map(printIntervention)
+    const listAfter = (us: number) =>
+      listLaterLines(story, run(), pattern, us).map(({ line }) => printIntervention(line))
     expect([listAfter(t), listAfter(story.until)]).toEqual([['crash c2 at 19s'], []])
     add('crash c1 at NOW')
     expect(listAfter(t)).toEqual([])
+  })
+
+  test.each([
+    ['two-phase-commit/nobody-knows', 'blocked-transfers', [], [/^restart coordinator /]],
+    ['saga/last-step-first', undefined, ['slow delivery x4 from NOW'], [/^do payment refuseNext .*: 600$/]],
+    ['circuit-breaker/ten-threads', 'slow-service', ['crash client at NOW'], [/^slow service x40 .*: 12000$/]],
+    // The service would not be back to normal.
+    ['circuit-breaker/ten-threads', 'slow-service', ['slow service x2 from NOW'], []],
+  ])('%s lists what is still to come after %s and %j', async (path, step, own, expected) => {
+    const { story, run, pattern, t, add } = await startWhatIf(path, step)
+    for (const line of own) add(line)
+    const later = listLaterLines(story, run(), pattern, t)
+    expect(later.map(({ line, t }) => `${printIntervention(line)}: ${t / 1000}`)).toEqual(
+      expected.map((text) => expect.stringMatching(text)),
+    )
   })
 
   test('stays whole after a setting and an operator’s action, and the baseline has that setting', async () => {

@@ -4,20 +4,21 @@
 // Runs are copied by links and workers, so a line is recognised by its text, whatever its end (`isVersionOf`). No line
 // records who added it: a fault or repair is the user's unless the story has it, and its script had not stopped by then.
 import type { Pattern } from '../../pattern-api/definePattern.ts'
-import { isFaultIn, isFaultOrRepairIn } from '../../pattern-api/faultActions.ts'
+import { isFaultOrRepairIn } from '../../pattern-api/faultActions.ts'
 import { type Intervention, startTime } from '../../sim/intervention.ts'
 import { isFault } from '../../sim/interventionCategory.ts'
-import { endingAt, ends, endTime } from '../../sim/interventions/activeFaults.ts'
+import { activeLines, endingAt, ends, endTime } from '../../sim/interventions/activeFaults.ts'
+import { boundariesOf } from '../../sim/interventions/boundaries.ts'
 import { printIntervention } from '../../sim/interventions/syntax/print.ts'
+import { endingOf } from '../../sim/interventions/wording/describeFault.ts'
 import type { Run } from '../../sim/run.ts'
 import { checkRun } from '../reading/checkRun.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 
-/** A line that the user has added, or a fault of the story that they have ended. */
-export interface OwnLine {
+export interface TimedLine {
   readonly line: Intervention
-  /** When the user acted: at the start of their line, or at the end of the story's. */
+  /** The start of the line, or the end of a fault. */
   readonly t: number
 }
 
@@ -61,15 +62,26 @@ export function findNextLines(story: Run, run: Run, pattern: Pattern): Intervent
   return next
 }
 
-/** Returns the user's lines, in order of time. */
-export function listOwnLines(story: Run, run: Run, pattern: Pattern): OwnLine[] {
+/** Returns the lines that the user has added, and the story's faults that they have ended, in order of time. */
+export function listOwnLines(story: Run, run: Run, pattern: Pattern): TimedLine[] {
   return linesAddedTo(remainingScript(story, run, pattern), run)
 }
 
-/** Returns the story's faults that strike after `t` in this run. */
-export function listLaterFaults(story: Run, run: Run, pattern: Pattern, t: number): Intervention[] {
-  const later = remainingScript(story, run, pattern).filter((line) => isFaultIn(pattern, line) && startTime(line) > t)
-  return run.interventions.filter((line) => later.some((scripted) => isVersionOf(scripted, line)))
+/** Returns the story's lines that start after `t` in this run, requests aside, and the ends of its timed faults, in order of time. */
+export function listLaterLines(story: Run, run: Run, pattern: Pattern, t: number): TimedLine[] {
+  const script = remainingScript(story, run, pattern).filter(({ kind }) => kind !== 'ask')
+  const ownEnds = listOwnLines(story, run, pattern).map(({ line }) => line)
+  return boundariesOf(run.interventions).flatMap(({ at, edge, intervention: line }) => {
+    if (at <= t || !script.some((scripted) => isVersionOf(scripted, line))) return []
+    const isTold = edge === 'start' || (!ownEnds.includes(line) && endsAlone(line, run))
+    return isTold ? { line, t: at } : []
+  })
+}
+
+/** True if a fault ends by itself, and no other keeps the same thing from being back to normal, like a ramp's plateau. */
+function endsAlone(fault: Intervention, { interventions }: Run): boolean {
+  if (!('to' in fault) || fault.to === undefined) return false
+  return !activeLines(interventions, fault.to).some((other) => endingOf(other) === endingOf(fault))
 }
 
 /** Returns the same run without the user's lines. It keeps their settings, and lacks the lines that they have stopped. */
@@ -100,7 +112,7 @@ function remainingScript(
 }
 
 /** Returns the lines of `run` that `script` lacks, in order of time. Here a new end counts too, since it is the user's repair. */
-function linesAddedTo(script: readonly Intervention[], run: Run): OwnLine[] {
+function linesAddedTo(script: readonly Intervention[], run: Run): TimedLine[] {
   const texts = new Set(script.map(printIntervention))
   return run.interventions
     .filter((line) => !texts.has(printIntervention(line)))

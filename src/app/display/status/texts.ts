@@ -1,6 +1,9 @@
 // The words around a status. Its own sentence comes from its pattern.
 import type { Level } from '../../../pattern-api/status.ts'
 
+/** A fault is told in a sentence, but an action has only a label. */
+const withoutFullStop = (line: string) => line.replace(/\.$/, '')
+
 const en = {
   title: 'Status',
   invitation: 'Choose a node or a link to break it.',
@@ -8,7 +11,8 @@ const en = {
   scriptStopped: 'The story’s script has stopped.',
   nextInStory: (lines: string) => `Next in the story: ${lines}`,
   events: 'What happened',
-  storyFault: (sentence: string) => `${sentence.slice(0, -1)} (part of the story).`,
+  storyLine: (line: string) => `${withoutFullStop(line)} (part of the story).`,
+  storyLineCount: (count: number) => `${count}\u00a0earlier events (part of the story).`,
   /** Says which of two runs the status is about. */
   about: (run: string) => `Status of “${run}”`,
   /** `summary` counts the violated claims, and `title` and `time` are those of the first. */
@@ -40,7 +44,8 @@ const fr: typeof en = {
   scriptStopped: 'Le scénario de l’histoire est interrompu.',
   nextInStory: (lines) => `Suite de l’histoire\u202f: ${lines}`,
   events: 'Ce qui s’est passé',
-  storyFault: (sentence) => `${sentence.slice(0, -1)} (prévu par l’histoire).`,
+  storyLine: (line) => `${withoutFullStop(line)} (prévu par l’histoire).`,
+  storyLineCount: (count) => `${count}\u00a0événements antérieurs (prévus par l’histoire).`,
   about: (run) => `État de «\u202f${run}\u202f»`,
   violation(summary, count, title, time) {
     const when = time ? ` à ${time}` : ''

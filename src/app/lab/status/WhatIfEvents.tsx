@@ -1,17 +1,16 @@
-// The events of a “what if?” up to the playhead: the user's lines, the captions that they have led to and, after a setting,
-// the faults that the class has not seen in the story yet.
+// The events of a “what if?” up to the playhead: the user's lines, the captions that they have led to, and the story's
+// later lines, whose effects would otherwise pass for those of the user's change.
 
 import { useMemo } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { isFaultOrRepairIn } from '../../../pattern-api/faultActions.ts'
 import { narrateFault, narrateFaultEnd } from '../../../pattern-api/narrateFault.ts'
-import { listLaterFaults, listOwnLines, type OwnLine } from '../../../runs/scripts/storyScript.ts'
-import { changedParameters } from '../../../session/branches/runDiff.ts'
-import { useSession } from '../../../session/store.ts'
+import { listLaterLines, listOwnLines, type TimedLine } from '../../../runs/scripts/storyScript.ts'
+import { recording, useSession } from '../../../session/store.ts'
 import { startTime } from '../../../sim/intervention.ts'
 import { groupDiskLosses } from '../../../sim/interventions/diskLoss.ts'
 import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
-import type { WhatIfJob } from '../../../worker/protocol.ts'
 import { formatCaption } from '../../display/narration/formatCaption.ts'
 import { useWording } from '../../display/narration/useWording.ts'
 import { useChangedStory, useWhatIfAnswer } from '../../display/narration/whatIfOutcome.ts'
@@ -25,7 +24,12 @@ interface Event {
   /** In µs. */
   readonly t: number
   readonly text: string
+  /** Set if it stands for several events, and so has no time to show. */
+  readonly isCount?: true
 }
+
+/** With more of the story's lines, the earliest are only counted, so that the user's own stay in view. */
+const STORY_ROWS_MAX = 5
 
 export function WhatIfEvents({ events }: { readonly events: readonly Event[] }) {
   const { format } = useMessages()
@@ -33,9 +37,9 @@ export function WhatIfEvents({ events }: { readonly events: readonly Event[] }) 
   if (events.length === 0) return null
   return (
     <ol className={css.events} aria-label={texts.events}>
-      {events.map(({ t, text }, index) => (
+      {events.map(({ t, text, isCount }, index) => (
         <li key={index}>
-          <span className={css.time}>{format.clock(t)}</span> <span>{keepUnitsWithNumbers(text)}</span>
+          <span className={css.time}>{isCount ? '…' : format.clock(t)}</span> <span>{keepUnitsWithNumbers(text)}</span>
         </li>
       ))}
     </ol>
@@ -50,10 +54,14 @@ export function useWhatIfEvents(pattern: Pattern): Event[] {
   const answer = useWhatIfAnswer(job)
   const own = useMemo(() => (job ? withoutDiskCrashes(listOwnLines(job.story, job.run, pattern)) : []), [job, pattern])
   const stepUs = useSession(({ opening }) => opening.atUs)
-  const later = useMemo(() => (job ? listUnseenFaults(job, pattern, stepUs) : []), [job, pattern, stepUs])
+  const scripted = useMemo(
+    () => (job ? withoutDiskCrashes(listLaterLines(job.story, job.run, pattern, stepUs)) : []),
+    [job, pattern, stepUs],
+  )
+  const later = useSession(useShallow(() => scripted.filter((line) => !missesItsNode(line))))
   const texts = useTexts(statusTexts)
 
-  function describe({ line, t }: OwnLine): string {
+  function describe({ line, t }: TimedLine): string {
     if (!isFaultOrRepairIn(pattern, line)) return describeAction(line, wording)
     return formatCaption(
       t > startTime(line) ? narrateFaultEnd(line, t, nodes) : narrateFault(line, pattern, nodes),
@@ -68,20 +76,28 @@ export function useWhatIfEvents(pattern: Pattern): Event[] {
   const lines = own
     .filter(({ t }) => !captions.some((caption) => caption.t === t))
     .map((line) => ({ t: line.t, text: describe(line) }))
-  const faults = later.map((fault) => ({ t: fault.t, text: texts.storyFault(describe(fault)) }))
-  const events = [...faults, ...lines, ...captions].sort((a, b) => a.t - b.t)
-  const reached = useAtPlayhead((frame) => events.filter(({ t }) => t <= Math.ceil(frame.t)).length)
-  return events.slice(0, reached)
+  const story = later.map((line) => ({ t: line.t, text: texts.storyLine(describe(line)) }))
+  const events = [...story, ...lines, ...captions].sort((a, b) => a.t - b.t)
+  const reachedCount = useAtPlayhead((frame) => events.filter(({ t }) => t <= Math.ceil(frame.t)).length)
+  const reached = events.slice(0, reachedCount)
+  const ofStory = reached.filter((event) => story.includes(event))
+  if (ofStory.length <= STORY_ROWS_MAX) return reached
+  const counted = ofStory.slice(0, 1 - STORY_ROWS_MAX)
+  return reached.flatMap((event): Event | Event[] => {
+    if (event === counted[0]) return { t: event.t, text: texts.storyLineCount(counted.length), isCount: true }
+    return counted.includes(event) ? [] : event
+  })
 }
 
-/** A setting keeps the story's later faults, whose harm would otherwise pass for its own. */
-function listUnseenFaults({ story, run }: WhatIfJob, pattern: Pattern, stepUs: number): OwnLine[] {
-  if (run.variant === story.variant && changedParameters(story, run).length === 0) return []
-  return withoutDiskCrashes(listLaterFaults(story, run, pattern, stepUs).map((line) => ({ line, t: startTime(line) })))
+/** True for an action on a node that is down, and for the end of a fault on one. Only the trace says which nodes are down. */
+function missesItsNode({ line, t }: TimedLine): boolean {
+  if (!('node' in line) || (line.kind !== 'do' && t === startTime(line))) return false
+  const { isBuffered, snapshotAt } = recording()
+  return [t - 1, t].every((at) => isBuffered(at) && snapshotAt(at).nodes[line.node]?.status === 'crashed')
 }
 
 /** Leaves out the crash that comes with the loss of a disk. */
-function withoutDiskCrashes(own: readonly OwnLine[]): OwnLine[] {
-  const mains = groupDiskLosses(own.map(({ line }) => line)).map(({ main }) => main)
-  return own.filter(({ line }) => line.kind !== 'crash' || mains.includes(line))
+function withoutDiskCrashes(lines: readonly TimedLine[]): TimedLine[] {
+  const mains = groupDiskLosses(lines.map(({ line }) => line)).map(({ main }) => main)
+  return lines.filter(({ line }) => line.kind !== 'crash' || mains.includes(line))
 }

@@ -31,6 +31,9 @@ export function describeFaultEnd(fault: Intervention, duration: LocalizedText): 
   return isFaultOrRepair(fault) ? (wordingOfKind(fault).end?.(renameNodes(fault, mention), duration) ?? null) : null
 }
 
+/** The same for all faults on the same thing, which is only back to normal once the last has ended. */
+export const endingOf = (fault: Intervention): string | undefined => describeFaultEnd(fault, { en: '', fr: '' })?.en
+
 function startSentence(fault: FaultOrRepair, nodes: readonly NodeSpec[]): LocalizedText {
   const isolation = fault.kind === 'partition' && describeIsolation(fault.groups, nodes)
   // A partition lists its nodes, so they get no article.
