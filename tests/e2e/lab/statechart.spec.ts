@@ -188,11 +188,11 @@ const FENCING = 'split-brain?story=leader-who-overslept&step=fencing-token'
 
 test('two transitions of one instant each get their step, in both directions', async ({ page }) => {
   const { told, current } = await projectChart(page, FENCING, /^Server A, /)
-  await expect(told).toContainText('fenced → ')
+  await expect(told).toContainText('fenced off → follower')
   await page.keyboard.press('ArrowLeft')
   for (const key of ['ArrowLeft', 'ArrowRight']) {
     await page.keyboard.press(key)
-    await expect(told).toContainText('leader → fenced')
+    await expect(told).toContainText('leader → fenced off')
     await expect(current).toHaveAccessibleName(/^fenced/)
     await page.keyboard.press(key)
     await expect(current).toHaveAccessibleName(key === 'ArrowLeft' ? /^leader/ : /^(?!fenced|leader)/)
@@ -208,14 +208,14 @@ test('the speaker window steps through a projected chart, which has no code', as
     .getByRole('button', { name: /^Server A, / })
     .press('Enter')
   await page.getByRole('menuitem', { name: /^Statechart of / }).press('Enter')
-  await expect(told).toContainText('fenced → ')
+  await expect(told).toContainText('fenced off → follower')
   await expect(dialog).not.toContainText(/\[|All transitions/)
   await expect(speaker.getByRole('heading', { level: 1 })).toBeVisible()
   await speaker.keyboard.press('ArrowLeft')
   await speaker.getByRole('button', { name: 'Back' }).click()
-  await expect(told).toContainText('leader → fenced')
+  await expect(told).toContainText('leader → fenced off')
   await speaker.getByRole('button', { name: 'Next' }).click()
-  await expect(told).toContainText('fenced → ')
+  await expect(told).toContainText('fenced off → follower')
 })
 
 test('a crashed node’s chart says why no state is lit', async ({ page }) => {

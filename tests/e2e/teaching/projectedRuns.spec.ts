@@ -8,7 +8,7 @@ import { type PlanPart, untranslated } from '../../../src/runs/plans/plan.ts'
 import { writePlanLink } from '../../../src/runs/plans/planLink.ts'
 import { findViolations } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
-import { labOf } from '../support/lab.ts'
+import { type Language, labOf } from '../support/lab.ts'
 import { holdRequests } from '../support/slowLoading.ts'
 import { unfoldForTeachers } from './unfoldForTeachers.ts'
 
@@ -39,9 +39,10 @@ async function projectPart(page: Page, part: PlanPart): Promise<void> {
 async function startWhatIf(
   page: Page,
   step = 'leader-election?story=one-leader-or-two&step=heartbeats',
+  language: Language = 'en',
 ): Promise<void> {
   await page.goto(`./#/${step}`)
-  const { next, showAnswer } = labOf(page).labels.walkthrough
+  const { next, showAnswer } = labOf(page, language).labels.walkthrough
   await expect(page.getByRole('button', { name: new RegExp(`^(${next}|${showAnswer})$`) })).toBeVisible()
   await page.keyboard.press('p')
   await page.keyboard.press('w')
@@ -208,6 +209,46 @@ test('after a setting, a “what if?” lists the story’s later faults, and a 
   await expect(events).toHaveText([/^19\.000\ss Consumer 2 crashes \(part of the story\)\.$/])
   const track = page.getByRole('slider', { name: 'Requests and status over time' })
   expect((await track.boundingBox())?.width).toBeGreaterThan(150)
+})
+
+test('a “what if?” lists the story’s restart, which a setting would get the credit for', async ({ page }) => {
+  await startWhatIf(page, 'two-phase-commit?story=nobody-knows&step=blocked-transfers')
+  await page.getByRole('button', { name: 'Parameters' }).press('Enter')
+  await page.getByRole('textbox', { name: 'Decision timeout' }).fill('100')
+  await page.keyboard.press('Enter')
+  await labOf(page).seek('end')
+  const events = page.getByRole('region', { name: 'What if…?' }).getByRole('listitem')
+  await expect(events).toHaveText([/The coordinator restarts \(part of the story\)\.$/])
+})
+
+test.describe('on a 4:3 projector, in French', () => {
+  test.use({ viewport: { width: 1024, height: 768 }, locale: 'fr' })
+
+  test('a story’s many lines leave the user’s own and the answer in view', async ({ page }) => {
+    const { walkthrough } = labOf(page, 'fr').labels
+    const panel = page.getByRole('region', { name: walkthrough.whatIf })
+    const events = panel.getByRole('listitem')
+    await startWhatIf(page, 'consensus?story=is-it-saved&step=committed-entry', 'fr')
+    await choose(page, page.getByRole('button', { name: /^s3, / }), /^Faire planter/)
+    await page.keyboard.press('End')
+    const election = (node: string) => new RegExp(`${node}\\s: Lancer une élection \\(prévu par l’histoire\\)\\.$`)
+    await expect(events).toHaveText([
+      /s3 plante\.$/,
+      /2\sévénements antérieurs/,
+      ...['s1', 's1', 's5', 's5'].map(election),
+    ])
+    const answer = page.getByRole('banner').getByText(/^s5 est le leader/)
+    for (const shown of [events.first(), panel.locator('[data-level]'), answer])
+      await expect(shown).toBeInViewport({ ratio: 0.99 })
+  })
+})
+
+test('a “what if?” leaves out the story’s actions on a node that is down', async ({ page }) => {
+  await startWhatIf(page, 'consensus?story=is-it-saved&step=committed-entry')
+  await choose(page, page.getByRole('button', { name: /^s5, / }), /^Crash/)
+  await page.keyboard.press('End')
+  const events = page.getByRole('region', { name: 'What if…?' }).getByRole('listitem')
+  await expect(events.filter({ hasText: 'part of the story' })).toHaveText([/ s1: /, / s1: /, / s1: /])
 })
 
 test('a “what if?” tells the end of the story’s pause, and keeps its number with its unit', async ({ page }) => {
