@@ -4,5 +4,5 @@ import css from './Statechart.module.css'
 
 /** Says why no state is lit. */
 export function CrashNote() {
-  return <p className={css.crashNote}>{useTexts(detailTexts).crashed}</p>
+  return <span className={css.crashNote}>{useTexts(detailTexts).crashed}</span>
 }
