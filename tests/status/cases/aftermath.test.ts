@@ -88,6 +88,12 @@ describe('a MapReduce job under a broken link', { tags: 'long' }, () => {
     expect(lastNodes().find(({ id }) => id === 'coordinator')?.state).toBe('running.reducing')
   })
 
+  test('does not blame it for attempts that had failed before it broke', async () => {
+    const interventions = ['cut w4->store from 8s']
+    const { at } = await play({ pattern: 'map-reduce', seed: 938948, parameters: { jitter: 500 }, interventions })
+    expect(at(8)[0]).toMatch(/^null: .* would fail\./)
+  })
+
   test('does not blame it for an attempt that a crash has lost', async () => {
     const interventions = ['crash w3 at 2s', 'restart w3 at 2400ms', 'cut w1--w2 from 6s']
     const { at } = await play({ pattern: 'map-reduce', interventions, until: '6s' })

@@ -5,7 +5,9 @@ import { formatMs, type Outlook, say, tolerating } from '../../../pattern-api/sa
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut, findNoReply } from '../../../pattern-parts/status/obstacles.ts'
+import { combineFolds } from '../../../pattern-parts/status/statusFolds.ts'
 import { describeStrain, findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'
 import { findWrongWord, isFinished, type Progress, progressFold } from '../claims/progress.ts'
@@ -18,9 +20,20 @@ type Now = Present<Progress, MapReduceTrace>
 
 const NOUN = { en: 'workers', fr: 'workers' }
 
-export function statusRules(settings: MapReduceSettings): StatusRules<Progress, MapReduceTrace> {
+interface Folded {
+  readonly progress: Progress
+  /** When a link was last broken, in µs. */
+  readonly brokenAt: number
+}
+
+const brokenAtFold: TraceFold<number, MapReduceTrace> = {
+  start: 0,
+  next: (t, event) => (event.type === 'intervention' && /^(cut|partition|drop 100%) /.test(event.text) ? event.t : t),
+}
+
+export function statusRules(settings: MapReduceSettings): StatusRules<Folded, MapReduceTrace> {
   return {
-    fold: progressFold,
+    fold: combineFolds<Folded, MapReduceTrace>({ progress: progressFold, brokenAt: brokenAtFold }),
     examines: [...STRAINS, 'skew'],
     absorbs: absorbing({
       duplicate: {
@@ -32,9 +45,12 @@ export function statusRules(settings: MapReduceSettings): StatusRules<Progress, 
         fr: 'elle ne règle que les heartbeats et les timeouts, sans effet sur la sortie',
       },
     }),
-    findLoss,
-    status: (present) =>
-      findStop(present) ?? findEnd(present) ?? findMissingOutput(present, settings) ?? describeJob(present, settings),
+    findLoss: (present) => findLoss({ ...present, folded: present.folded.progress }),
+    status(present) {
+      const { progress, brokenAt } = present.folded
+      const now = { ...present, folded: progress }
+      return findStop(now) ?? findEnd(now) ?? findMissingOutput(now, settings) ?? describeJob(now, settings, brokenAt)
+    },
   }
 }
 
@@ -162,10 +178,11 @@ function findBadLink(present: Now): LocalizedText | undefined {
 }
 
 /** The job may get around the link, or retry over it for ever, so the sentence predicts no end. */
-function describeBadLink(present: Now, link: LocalizedText): Ruling {
+function describeBadLink(present: Now, link: LocalizedText, brokenAt: number): Ruling {
   const { attempts } = present.folded
   const hasStruck = attempts.some(
-    ({ status, wipedAt }) => (status === 'unreachable' || status === 'abandoned') && wipedAt === undefined,
+    ({ status, to, wipedAt }) =>
+      (status === 'unreachable' || status === 'abandoned') && wipedAt === undefined && (to ?? 0) > brokenAt,
   )
   if (!hasStruck)
     return withCount(
@@ -186,10 +203,10 @@ function describeBadLink(present: Now, link: LocalizedText): Ruling {
   )
 }
 
-function describeJob(present: Now, settings: MapReduceSettings): Ruling {
+function describeJob(present: Now, settings: MapReduceSettings, brokenAt: number): Ruling {
   const { folded, canSend } = present
   const link = findBadLink(present)
-  if (link) return describeBadLink(present, link)
+  if (link) return describeBadLink(present, link, brokenAt)
   const out = findMissingWorkers(present)
   const strain = findStrain(present, Object.keys(present.nodes))
   const late = (en: string, fr: string) => withCount(present, 'behind', en, fr)
