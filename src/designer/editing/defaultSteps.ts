@@ -56,9 +56,9 @@ function leadsToDatabase(design: Design, id: string): boolean {
 }
 
 /** Chooses what a cache stands in front of: a database if possible, and one that has no cache yet. */
-export function targetToCache(design: Design, caller: Caller): string | undefined {
+export function targetToCache(design: Design, caller: Caller, among?: readonly string[]): string | undefined {
   const calls = servedSteps(design, caller).flatMap(({ step }) => ('call' in step ? step : []))
-  const targets = calls.map(({ call }) => call)
+  const targets = calls.map(({ call }) => call).filter((id) => among?.includes(id) ?? true)
   const uncached = targets.filter((id) => !calls.some(({ call, cache }) => call === id && cache !== undefined))
   return uncached.find((id) => leadsToDatabase(design, id)) ?? uncached[0] ?? targets[0]
 }

@@ -185,6 +185,14 @@ export const secondCache: LocalizedText = {
   en: 'A read goes through only one cache, and this caller already has one. If this one holds data of its own, such as sessions, change its kind to database.',
   fr: 'Une lecture ne passe que par un cache, et cet appelant en a déjà un. Si celui-ci contient ses propres données, comme des sessions, choisissez le type « base de données ».',
 }
+export const secondOrigin: LocalizedText = {
+  en: 'A caller reads only one component through each cache, so it does not read this one through it. To cache it too, draw a separate cache in front of it.',
+  fr: 'Un appelant ne lit qu’un composant via chaque cache : celui-ci n’est donc pas lu via ce cache. Pour le mettre aussi en cache, dessinez un cache distinct devant lui.',
+}
+export const originNotCalled: LocalizedText = {
+  en: 'The caller cannot call the component that this cache points to.',
+  fr: 'L’appelant ne peut pas appeler le composant vers lequel pointe ce cache.',
+}
 export const thirdPartyCallsNothing: LocalizedText = {
   en: 'A third party makes no calls. To model its webhooks, add a client.',
   fr: 'Un service tiers n’émet aucun appel. Pour modéliser ses webhooks, ajoutez un client.',

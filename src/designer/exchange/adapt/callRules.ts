@@ -26,8 +26,9 @@ export const settlePooler: Rule = (box, sketch) => {
   return { notes: [adapted(box.name, texts.poolerAsProxy)] }
 }
 
+/** Of two arrows between a cache and a database, the response is the one from the database. */
 export const skipResponses: Rule = (box, sketch) => {
-  const callers = sourcesOf(sketch, box)
+  const callers = sourcesOf(sketch, box).filter((source) => source.kind !== 'database')
   const answered = targetsOf(sketch, box).filter(
     (target) =>
       target.kind === 'client' ||
@@ -51,14 +52,14 @@ export const readFromStore: Rule = (box, sketch) => {
   }
 }
 
-/** `API → Cache → Database` becomes two connections from the API. */
+/** `API → Cache → Database` becomes two connections from the API, and the cache remembers its origin. */
 export const lookAside: Rule = (box, sketch) => {
   const callers = sourcesOf(sketch, box).filter((source) => !is('cache', 'database', 'queue')(source))
   if (box.kind !== 'cache' || callers.length === 0) return null
   const origins = targetsOf(sketch, box).filter(isCallable)
   if (origins.length === 0) return null
   return {
-    boxes: [{ ...box, isKindChosen: true }],
+    boxes: [{ ...box, isKindChosen: true, origins: origins.map(({ key }) => key) }],
     removed: origins.map((origin) => arrowBetween(box, origin)),
     added: callers.flatMap((caller) => origins.map((origin) => arrowBetween(caller, origin))),
   }

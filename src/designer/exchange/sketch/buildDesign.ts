@@ -1,22 +1,18 @@
 // Builds a design from a sketch with the canvas's own edits, so that it gets the same defaults, routes and steps.
-import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { Component, Connection, Design } from '../../design.ts'
 import { componentPlace, markGuesses } from '../../document/guesses.ts'
 import * as schema from '../../document/schema.ts'
-import { clientsOf, findComponent } from '../../document/wiring.ts'
-import { editComponent, editConnection, findConnection, isCaller } from '../../editing/changes.ts'
+import { clientsOf } from '../../document/wiring.ts'
+import { editComponent, editConnection } from '../../editing/changes.ts'
 import { checkEdit, type EditResult } from '../../editing/checkEdit.ts'
 import { addComponent } from '../../editing/components.ts'
-import { connect } from '../../editing/connections.ts'
-import { servedSteps, targetToCache } from '../../editing/defaultSteps.ts'
 import { emptyDesign } from '../../editing/emptyDesign.ts'
-import { link } from '../../editing/links.ts'
 import { watchNewBacklog } from '../../editing/objectives.ts'
 import { reaches } from '../../editing/reach.ts'
-import { reroute } from '../../editing/reroute.ts'
 import { isProxy } from '../adapt/rule.ts'
 import * as texts from '../importTexts.ts'
 import { applyAccess } from './applyAccess.ts'
+import { cacheOf, connectArrow } from './connectArrow.ts'
 import { namesSender } from './guessKind.ts'
 import { callOnWritesOnly, withPublishingAsWrites, withWritesPastCaches } from './guessRoutes.ts'
 import { adapted, arrowName, type Box, cluesOf, type ImportNote, type Sketch, skipped, targetsOf } from './sketch.ts'
@@ -37,22 +33,32 @@ export function buildDesign(sketch: Sketch): EditResult & { readonly notes: read
   let design = withComponents(sketch)
   const idOf = (box: Box) => design.components[sketch.boxes.indexOf(box)]?.id ?? ''
   const arrows = sketch.boxes.flatMap((from) => targetsOf(sketch, from).map((to) => ({ from, to })))
-  // Caches come last, when it is known which of their caller's targets leads to a database. Redis may be a store too.
-  const rank = (to: Box) => (to.kind !== 'cache' ? 0 : /cache/i.test(cluesOf(to)) ? 1 : 2)
-  for (const { from, to } of arrows.toSorted((a, b) => rank(a.to) - rank(b.to))) {
-    const why = reasonToSkip(design, from, idOf(from), idOf(to))
-    const result = why ? { why } : connectAsDrawn(design, idOf(from), idOf(to))
+  function addArrow({ from, to }: (typeof arrows)[number]): void {
+    const origins = originsOf(sketch, to)
+    const result = connectArrow(design, from, idOf(from), idOf(to), origins.map(idOf))
     if ('why' in result) {
       notes.push(skipped(arrowName(from, to), result.why))
-      continue
+      return
     }
     const policies = nginxPolicies(from, to)
     if (policies) notes.push(adapted(arrowName(from, to), texts.nextServer))
     design = editConnection(watchNewBacklog(result.design, design), idOf(from), idOf(to), policies ?? {})
+    const bypassed = origins.filter((origin) => cacheOf(design, idOf(from), idOf(origin)) !== idOf(to))
+    notes.push(...bypassed.map((origin) => skipped(`${arrowName(from, to)} → ${origin.name}`, texts.secondOrigin)))
   }
+  // Caches come last, when it is known which of their caller's targets leads to a database. Redis may be a store too.
+  const rank = (to: Box) => (to.kind !== 'cache' ? 0 : to.origins ? 1 : /cache/i.test(cluesOf(to)) ? 2 : 3)
+  const ranked = arrows.toSorted((a, b) => rank(a.to) - rank(b.to))
+  // A change of routes may move a cache, so a caller whose caches have origins gets them once its routes are settled.
+  const late = ranked.filter(
+    ({ from, to }) => to.kind === 'cache' && targetsOf(sketch, from).some((one) => one.origins),
+  )
+  for (const arrow of ranked) if (!late.includes(arrow)) addArrow(arrow)
   // A name suggests that only writes call a service, unless its arrows say that it is read.
+  const isRead = ({ key, access = 'write' }: Box) =>
+    access !== 'write' || sketch.boxes.some(({ origins }) => origins?.includes(key))
   const senders = sketch.boxes.filter(
-    (box) => !box.isExact && box.kind === 'service' && namesSender(cluesOf(box)) && (box.access ?? 'write') === 'write',
+    (box) => !box.isExact && box.kind === 'service' && namesSender(cluesOf(box)) && !isRead(box),
   )
   design = withPublishingAsWrites(design)
   for (const box of sketch.boxes) {
@@ -62,6 +68,7 @@ export function buildDesign(sketch: Sketch): EditResult & { readonly notes: read
   }
   design = withWritesPastCaches(design, sketch.boxes.filter(({ access }) => access === 'read').map(idOf))
   design = senders.map(idOf).reduce(callOnWritesOnly, design)
+  for (const arrow of late) addArrow(arrow)
   design = withoutIdleBacklogs(design)
   notes.push(...unreachedNotes(design, sketch.boxes.filter(({ isStage }) => isStage).map(idOf)))
   const counted = sketch.boxes.filter(({ replicas }) => replicas).map((box) => componentPlace(idOf(box)))
@@ -116,27 +123,4 @@ function unreachedNotes(design: Design, stages: readonly string[]): ImportNote[]
     }))
 }
 
-function reasonToSkip(design: Design, { kind, isExact }: Box, from: string, to: string): LocalizedText | undefined {
-  if (kind === 'cache' || kind === 'database') return texts.storeCallsNothing
-  if (kind === 'third-party') return texts.thirdPartyCallsNothing
-  if (isExact) return undefined
-  if (reaches(design, to, from, 'calls-and-messages')) return texts.cycle
-  return findComponent(design, to)?.kind === 'cache' && cachesEveryTarget(design, from) ? texts.secondCache : undefined
-}
-
-/** One more cache would then add a second read of the same target. */
-function cachesEveryTarget(design: Design, id: string): boolean {
-  const caller = findComponent(design, id)
-  if (!isCaller(caller)) return false
-  const target = targetToCache(design, caller)
-  return servedSteps(design, caller).some(({ step }) => 'call' in step && step.call === target && step.cache)
-}
-
-/** On the canvas, a new line may be turned round or replace another. An import must add this connection and no other. */
-function connectAsDrawn(design: Design, from: string, to: string): EditResult {
-  const result = connect(design, from, to)
-  if ('why' in result) return result
-  const expected = link(design, from, to)
-  const isAsDrawn = expected.connections.every((wanted) => findConnection(result.design, wanted.from, wanted.to))
-  return isAsDrawn ? result : checkEdit(reroute(expected, design))
-}
+const originsOf = ({ boxes }: Sketch, { origins = [] }: Box): Box[] => boxes.filter(({ key }) => origins.includes(key))

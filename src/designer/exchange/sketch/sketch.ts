@@ -41,6 +41,8 @@ export interface Box {
   readonly isOutside?: boolean
   /** What its requests do. Set only if every arrow to it names an HTTP method. */
   readonly access?: Access | undefined
+  /** For a cache, the keys of the boxes that its arrows pointed to. */
+  readonly origins?: readonly string[]
   /** Why it is left out, unless the user keeps it. */
   readonly whySkipped?: LocalizedText | undefined
   readonly isKept?: boolean

@@ -1,0 +1,131 @@
+// An arrow from a cache to X means that each of its callers reads X through it.
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { sampleSize } from '../../../tests/tools/level.ts'
+import type { Design } from '../design.ts'
+import { displayName } from '../document/wiring.ts'
+import { isCaller } from '../editing/changes.ts'
+import { servedSteps } from '../editing/defaultSteps.ts'
+import { importDesign } from './importDesign.ts'
+import type { Kind } from './sketch/sketch.ts'
+import { imported, outlineOf } from './testing.ts'
+
+/** Lists the reads through a cache, as "caller > cache > origin". */
+function cachedReads(design: Design): string[] {
+  const reads = design.components
+    .filter(isCaller)
+    .flatMap((caller) =>
+      servedSteps(design, caller).flatMap(({ step }) =>
+        'call' in step && step.cache && !step.write ? [[caller.id, step.cache, step.call]] : [],
+      ),
+    )
+  return [...new Set(reads.map((ids) => ids.map((id) => displayName(design, id)).join(' > ')))].sort()
+}
+
+const chart = (body: string, kinds: Record<string, Kind> = {}) =>
+  imported(`graph LR\n${body}`, { kinds: new Map(Object.entries(kinds)) })
+
+test.each([
+  ['User --> Web --> Loans[(Loans)] & Cache; Cache --> Books[(Books)]', ['Web > Cache > Books']],
+  ['User --> Web --> Loans[(Loans)] & Cache; Cache --> Search', ['Web > Cache > Search']],
+  ['User --> Web --> Loans[(Loans)] & Cache; Cache --> Mailer', ['Web > Cache > Mailer']],
+  ['User -->|POST /loan| Web --> Loans[(Loans)] & Cache; Cache --> Books[(Books)]', ['Web > Cache > Books']],
+  ['User --> Web --> Mailer --> Loans[(Loans)] & Cache; Cache --> Books[(Books)]', ['Mailer > Cache > Books']],
+  ['User --> MQ --> Worker --> Loans[(Loans)] & Cache; Cache --> Books[(Books)]', ['Worker > Cache > Books']],
+  [
+    'User --> Web --> Loans[(Loans)] & Books[(Books)] & Cache & Redis; Cache --> Books; Redis --> Loans',
+    ['Web > Cache > Books', 'Web > Redis > Loans'],
+  ],
+  [
+    'User --> Web --> Loans[(Loans)] & Books[(Books)] & Cache & Redis; Redis --> Loans',
+    ['Web > Cache > Books', 'Web > Redis > Loans'],
+  ],
+])('in %s, each cache is in front of what it points to', (body, reads) => {
+  const { design, notes } = chart(body)
+  expect(cachedReads(design)).toEqual(reads)
+  expect(notes).not.toContain('→')
+})
+
+test.each<Record<string, Kind>>([
+  { Loans: 'service' },
+  { Books: 'service' },
+  { Books: 'third-party' },
+  { Search: 'database' },
+  { Redis: 'cache' },
+])('a cache keeps its origin after the correction %j', (kinds) => {
+  const { design } = chart('User --> Web --> Search & Loans[(Loans)] & Redis; Redis --> Books[(Books)]', kinds)
+  expect(cachedReads(design)).toEqual(['Web > Redis > Books'])
+})
+
+test('an arrow that fills the cache is the response', () => {
+  const { design, notes } = chart('User --> Web --> Loans[(Loans)] & Cache; Cache --> Books[(Books)] --> Cache')
+  expect(cachedReads(design)).toEqual(['Web > Cache > Books'])
+  expect(notes).toMatch(/^Books → Cache: Responses[^\n]*$/)
+})
+
+test('a cache with two origins keeps the database, and gets advice that works', () => {
+  const body = 'User --> Web --> Cache --> Search & Books[(Books)]'
+  const { design, wiring, notes } = chart(body)
+  expect(cachedReads(design)).toEqual(['Web > Cache > Books'])
+  expect(wiring).toContain('Web > Search')
+  expect(notes).toMatch(/^Web → Cache → Search: .* draw a separate cache in front of it\.$/)
+  const advised = chart('User --> Web --> Cache --> Books[(Books)]; Web --> Redis --> Search')
+  expect(cachedReads(advised.design)).toEqual(['Web > Cache > Books', 'Web > Redis > Search'])
+})
+
+test('a cache whose origin would close a cycle is put in front of nothing else', () => {
+  const { design, notes } = chart('User --> Web --> Search --> Loans[(Loans)] & Cache; Cache --> Web')
+  expect(cachedReads(design)).toEqual([])
+  expect(notes).toContain('Search → Cache: The caller cannot call')
+})
+
+const CLIENT = 'Visitors'
+const SERVICES = ['Desk', 'Search', 'Mailer', 'Fines']
+const CACHES = ['Redis', 'Memcached', 'Hotcache']
+const DATABASES = ['Books', 'Loans', 'Members']
+const SERVERS = [...SERVICES, ...CACHES, ...DATABASES]
+
+const arrowsOf = (from: readonly string[], to: readonly string[], maxLength: number, minLength = 0) =>
+  fc.array(fc.tuple(fc.constantFrom(...from), fc.constantFrom(...to)), { minLength, maxLength })
+
+/** Most arrows are those that people draw, and a few lead anywhere. */
+const flowcharts = fc
+  .tuple(
+    arrowsOf([CLIENT], SERVICES, 2, 1),
+    arrowsOf(SERVICES, SERVERS, 6),
+    arrowsOf(SERVICES, CACHES, 3, 1),
+    arrowsOf(CACHES, [...SERVICES, ...DATABASES], 3, 1),
+    arrowsOf([CLIENT, ...SERVERS], [CLIENT, ...SERVERS], 1),
+  )
+  .map((groups) => groups.flat().filter(([from, to]) => from !== to))
+  .chain((arrows) => fc.shuffledSubarray(arrows, { minLength: arrows.length }))
+
+function draw(name: string): string {
+  if (DATABASES.includes(name)) return `${name}[(${name})]`
+  return name === 'Hotcache' ? 'hotCache[Hotcache]' : name
+}
+
+test('in a random flowchart, each arrow means what it says, or a note names it or one of its boxes', {
+  tags: 'long',
+}, () => {
+  const property = fc.property(flowcharts, (arrows) => {
+    const text = `graph LR\n${arrows.map((arrow) => arrow.map(draw).join(' --> ')).join('\n')}`
+    const { design, notes } = importDesign(text, 'en')
+    if (!design) throw new Error(`This flowchart was refused:\n${text}`)
+    // A client with several targets becomes one client for each.
+    const wiring = outlineOf(design).wiring.map((connection) => connection.replace(/ \(\w+\)/, ''))
+    const reads = cachedReads(design)
+    // A box without traffic keeps its arrows, so that note excuses nothing.
+    const subjects = notes.filter(({ kind }) => kind !== 'unreached').map(({ subject }) => subject)
+    const isNoted = (...parts: string[]) => parts.some((part) => subjects.includes(part))
+    for (const [from, to] of arrows) {
+      if (isNoted(from, to, `${from} → ${to}`)) continue
+      if (!CACHES.includes(from)) expect(wiring, text).toContain(`${from} > ${to}`)
+      else
+        for (const [caller] of arrows.filter((arrow) => arrow[1] === from))
+          if (!isNoted(`${caller} → ${from}`, `${caller} → ${from} → ${to}`))
+            expect(reads, text).toContain(`${caller} > ${from} > ${to}`)
+    }
+  })
+  fc.assert(property, { numRuns: sampleSize(200, 3000) })
+})
