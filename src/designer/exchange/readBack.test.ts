@@ -87,8 +87,10 @@ test('the options of a step are read back, and so is a route that no request tak
   ])
 })
 
-test('a gateway that no request reaches has no route', () => {
-  expect(imported('graph LR\nUser --> API; Gateway --> a & b').lines.Gateway).toBe('calls nothing')
+test('a gateway that no request reaches has no route, but keeps its connections', () => {
+  const { design, lines } = imported('graph LR\nUser --> API; Gateway --> a & b')
+  expect(lines).toMatchObject({ Gateway: 'is connected to a and b, but sends no traffic there', a: 'calls nothing' })
+  expect(readBackOf(design, 'fr').Gateway).toBe('a une connexion vers a et b, mais n’y envoie aucun trafic')
 })
 
 test.each([

@@ -4,7 +4,7 @@ import { joinWithAnd, withoutArticle } from '../../text/grammar.ts'
 import { enFormat, frFormat } from '../../text/interfaceFormats.ts'
 import type { Language } from '../../text/localizedText.ts'
 import type { CallStep, Client, Component, Design, Gateway, Service, Step } from '../design.ts'
-import { displayName, findComponent, routesOf, sourcesOf, targetsOf } from '../document/wiring.ts'
+import { displayName, findComponent, referencesOf, routesOf, sourcesOf, targetsOf } from '../document/wiring.ts'
 import { receivedRoutes } from '../editing/routes.ts'
 import { KINDS } from '../kinds.ts'
 import { readBackTexts } from './readBackTexts.ts'
@@ -15,7 +15,16 @@ const FORMATS = { en: enFormat, fr: frFormat }
 export function readBack(design: Design, component: Component, lang: Language): string | undefined {
   if (!hasLine(component)) return undefined
   const t = readBackTexts[lang]
-  return clausesOf(design, component, lang).join(t.separator) || t.callsNothing
+  const idle = idleTargets(design, component).map((id) => mention(design, id, lang))
+  const clauses = [...clausesOf(design, component, lang), ...(idle.length > 0 ? [t.idle(joinWithAnd(idle, lang))] : [])]
+  return clauses.join(t.separator) || t.callsNothing
+}
+
+/** Returns the targets that none of the component's routes or steps uses. */
+function idleTargets(design: Design, { id, kind }: Component): string[] {
+  if (KINDS[kind].hasOneTarget) return []
+  const used = referencesOf(design).flatMap(({ from, to }) => (from === id ? to : []))
+  return targetsOf(design, id).filter((target) => !used.includes(target))
 }
 
 function clausesOf(design: Design, component: Component, lang: Language): string[] {
