@@ -148,6 +148,10 @@ export const unsetVariable: LocalizedText = {
   en: 'A variable has no value in this file, so a kind may be wrong or a connection missing.',
   fr: 'Une variable n’a pas de valeur dans ce fichier. Un type peut donc être faux, ou une connexion manquer.',
 }
+export const defaultOfVariable: LocalizedText = {
+  en: 'The number of replicas is this variable’s default. If a .env file or your shell sets it, import the output of “docker compose config” instead.',
+  fr: 'Le nombre de réplicas est la valeur par défaut de cette variable. Si un fichier .env ou votre shell la définit, importez plutôt la sortie de « docker compose config ».',
+}
 export const noReplicas: LocalizedText = { en: 'The number of replicas is 0.', fr: 'Le nombre de réplicas est nul.' }
 export const otherFile: LocalizedText = {
   en: 'Other files are not read, so services or connections may be missing.',

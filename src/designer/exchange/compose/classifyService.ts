@@ -7,7 +7,9 @@ import type { Kind } from '../sketch/sketch.ts'
 import { addressedBy } from './addresses.ts'
 import type { ComposeService } from './composeFile.ts'
 
-const TOOL_IMAGE = /(?:^|\/)(?:(?:prom|prometheus(?:community)?|grafana|jaegertracing)\/|redpandadata\/console)/
+/** Vector, the log shipper, is known only by its image, since a “vector” may also be a database. */
+const TOOL_IMAGE =
+  /(?:^|\/)(?:(?:prom|prometheus(?:community)?|grafana|jaegertracing)\/|redpandadata\/console|(?:timberio|vectordotdev)\/vector$)/
 
 const lastPart = (image: string): string => image.slice(image.lastIndexOf('/') + 1)
 

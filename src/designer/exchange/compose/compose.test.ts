@@ -187,6 +187,32 @@ test.each([
 
 const compose = (...services: string[]) => `services:\n  ${services.join('\n  ')}`
 
+test.each([
+  [`deploy: { replicas: "\${COPIES:-2}" }`, ['COPIES (web)']],
+  [`scale: "\${COPIES-\${FALLBACK:-2}}"`, ['COPIES (web)', 'FALLBACK (web)']],
+  [`scale: "\${COPIES:-0}"`, ['COPIES (web)']],
+  [`scale: "\${COPIES:-2}", deploy: { replicas: 4 }`, []],
+  [`scale: "\${COPIES}"`, []],
+  [`scale: "\${COPIES:-2}", profiles: [debug]`, []],
+  [`scale: 2, ports: ["\${PORT:-80}:80"]`, []],
+])('with %s, the variables whose default gives a number are %j', (fields, subjects) => {
+  const { notes } = importDesign(compose(`web: { build: ., ${fields} }`, 'api: { image: example/api }'), 'en')
+  const named = notes.filter(({ why }) => why.en.includes('docker compose config'))
+  expect(named.map(({ subject }) => subject)).toEqual(subjects)
+})
+
+test.each([
+  ['logs', 'timberio/vector:latest-debian', undefined],
+  ['vector', 'ghcr.io/vectordotdev/vector', undefined],
+  ['vector', 'pgvector/pgvector:pg17', 'database'],
+  ['vector-db', 'example/vector', 'database'],
+  ['vector', 'example/vector', 'service'],
+])('only its image makes a log shipper of %s (%s)', (name, image, kind) => {
+  const { kinds, notes } = imported(compose(`web: { build: ., links: [${name}] }`, `${name}: { image: "${image}" }`))
+  expect(kinds[name]).toBe(kind)
+  expect(notes.includes(`${name}: Monitoring`)).toBe(kind === undefined)
+})
+
 test('defaults are read inside other defaults', () => {
   const { kinds } = imported(
     compose(`api: { depends_on: [kv, db], scale: "\${A:-\${B:-3}}" }`, `kv: { image: "\${A:-\${B:-redis}}:7" }`, 'db:'),

@@ -4,7 +4,7 @@ import * as texts from '../importTexts.ts'
 import { findCode, yamlToJson } from '../readYaml.ts'
 import { BOXES_MAX, type ImportNote, skipped } from '../sketch/sketch.ts'
 import { entriesOf, type Fields, fieldsOf, isMapping, listOf, scalarOf, textOf } from './fields.ts'
-import { hasUnsetVariable } from './interpolate.ts'
+import { hasUnsetVariable, variablesOf } from './interpolate.ts'
 import { isCompose } from './isCompose.ts'
 import { MERGE_TAGS, withoutReplaced, withoutTags } from './mergeTags.ts'
 
@@ -32,6 +32,8 @@ export interface ComposeService {
   readonly environment: readonly (readonly [string, string])[]
   /** Undefined if the file gives something other than a number. */
   readonly replicas: number | undefined
+  /** The variables that would change that number if they were set. */
+  readonly replicaVariables: readonly string[]
   readonly hasPorts: boolean
   readonly hasHealthCheck: boolean
   readonly isDeployedAsJob: boolean
@@ -129,7 +131,8 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
   const dependsOn = merged('depends_on')
   const aliases = merged('networks').flatMap(([, network]) => listOf(fieldsOf(network).aliases))
   const deploy = new Map(merged('deploy'))
-  const replicas = textOf(deploy.get('replicas') ?? fields.scale ?? 1)
+  const writtenReplicas = scalarOf(deploy.get('replicas') ?? fields.scale ?? 1)
+  const replicas = textOf(writtenReplicas)
   const labels = [...merged('labels'), ...entriesOf(deploy.get('labels'))]
   const networks = merged('networks').map(([network]) => network)
   const build = fields.build ? buildOf(layers) : undefined
@@ -161,6 +164,7 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
     ),
     environment: merged('environment').map(([variable, value]) => [variable, textOf(value)]),
     replicas: /^\d+$/.test(replicas) ? Number(replicas) : undefined,
+    replicaVariables: variablesOf(writtenReplicas),
     hasPorts: merged('ports').length > 0,
     hasHealthCheck: isEnabled(fields.healthcheck),
     isDeployedAsJob: textOf(deploy.get('mode')).endsWith('-job'),

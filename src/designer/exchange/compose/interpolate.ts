@@ -17,4 +17,7 @@ export function interpolate(text: string, unset = ''): string {
   return result
 }
 
+export const variablesOf = (text: string): string[] =>
+  [...text.matchAll(TOKEN)].flatMap(([token]) => /^\$\{?(\w+)/.exec(token)?.[1] ?? [])
+
 export const hasUnsetVariable = (text: string): boolean => interpolate(text) !== interpolate(text, '?')

@@ -2,7 +2,16 @@
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import * as texts from '../importTexts.ts'
 import { mentionsNginx } from '../sketch/guessKind.ts'
-import { ARROWS_MAX, type Arrow, type Box, type ImportNote, type Kind, type Sketch, skipped } from '../sketch/sketch.ts'
+import {
+  ARROWS_MAX,
+  type Arrow,
+  adapted,
+  type Box,
+  type ImportNote,
+  type Kind,
+  type Sketch,
+  skipped,
+} from '../sketch/sketch.ts'
 import { addressedBy, findOutsideSettings, hasUnsetAddress } from './addresses.ts'
 import { isDatabase, isProxy, isStore, kindOfService, productOf, reasonToSkip } from './classifyService.ts'
 import { type ComposeService, readComposeFile } from './composeFile.ts'
@@ -13,7 +22,9 @@ import { borrowedBy } from './workerWiring.ts'
 export function readCompose(text: string): Sketch | { readonly why: LocalizedText } {
   const file = readComposeFile(text)
   if ('why' in file) return file
-  const { name, services, notes } = file
+  const { name, services } = file
+  // A service without replicas is skipped, along with its own notes.
+  const notes = [...file.notes, ...services.filter(({ replicas }) => replicas === 0).flatMap(defaultNotes)]
   const boxes: Box[] = []
   const arrows: Arrow[] = []
   const addressedByOwn = findOwnAddressees(services)
@@ -55,12 +66,17 @@ function unreadParts(service: ComposeService, all: readonly ComposeService[]): I
       .map((dependency) => skipped(`${name} → ${dependency}`, texts.unknownService)),
     ...externalFields.map((field) => skipped(`${name}.${field}`, texts.otherFile)),
     ...(replicas === undefined ? [skipped(`${name}.replicas`, texts.notANumber)] : []),
+    ...(replicas ? defaultNotes(service) : []),
     ...(command.match(CONCURRENCY_OPTION) ?? []).map((option) => skipped(`${name} ${option}`, texts.concurrency)),
     ...(service.hasHealthCheck ? [skipped(`${name}.healthcheck`, texts.containerCheck)] : []),
     ...(hasUnsetImage ? [skipped(`${name}.image`, texts.unsetVariable)] : []),
     ...(hasUnsetAddress(service) ? [skipped(`${name}.environment`, texts.unsetVariable)] : []),
     ...findOutsideSettings(service, all).map((setting) => skipped(`${name}.${setting}`, texts.outsideAddress)),
   ]
+}
+
+function defaultNotes({ name, replicaVariables }: ComposeService): ImportNote[] {
+  return replicaVariables.map((variable) => adapted(`${variable} (${name})`, texts.defaultOfVariable))
 }
 
 function boxOf(service: ComposeService): Box {
