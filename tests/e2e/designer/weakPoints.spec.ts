@@ -67,6 +67,34 @@ test('a weak point is played, and its remedy is compared, applied and undone', a
   await expect(heading).toHaveText('The worst weak point is Store')
 })
 
+test('a remedy keeps the guesses that were confirmed after it was found @exhaustive', async ({ page }) => {
+  const marks = page.getByRole('button', { name: 'Confirm this guessed value' })
+  const apply = panelOf(page).getByRole('button', { name: 'Apply' })
+  async function showStore(): Promise<void> {
+    await showTab(page, 'Build')
+    await page.getByRole('group', { name: /^Store/ }).click()
+    await expect(page.getByRole('textbox', { name: 'Workers per replica' })).toBeVisible()
+  }
+  async function showRemedy(): Promise<void> {
+    await showTab(page, 'Weak points')
+    await panelOf(page)
+      .getByRole('button', { name: /^Store is killed, / })
+      .click()
+    await expect(apply).toBeVisible()
+  }
+  const guessed = { 'components.api': { timeMs: 2, workers: 12 } }
+  await dropFile(page, 'shop.json', JSON.stringify({ ...JSON.parse(shop({ workers: 12 })), guessed }))
+  await showRemedy()
+  await showStore()
+  await expect(marks).toHaveCount(2)
+  await marks.first().press('Enter')
+  await showRemedy()
+  await apply.click()
+  await showStore()
+  await expect(page.getByRole('textbox', { name: 'Replicas', exact: true })).toHaveValue('2')
+  await expect(marks).toHaveCount(1)
+})
+
 test('“no reply” marks a silent component until it is back @exhaustive', async ({ page }) => {
   const lab = labOf(page)
   const interventions = ['crash api at 2s', 'restart api at 12s']

@@ -1,6 +1,8 @@
 // Shows a cell or a remedy in the lab. Each is an edit of the open run, so the undo history stays.
 
 import type { Design } from '../../../designer/design.ts'
+import { requireDesign } from '../../../designer/document/readDesign.ts'
+import { writeDesign } from '../../../designer/document/writeDesign.ts'
 import type { Comparison } from '../../../runs/comparison.ts'
 import { designKey, withDesign } from '../../../runs/subjects/designOfRun.ts'
 import { usePlayback } from '../../../session/playback/playback.ts'
@@ -76,11 +78,10 @@ export function acceptFaults(design: Design, id: string): void {
   applyDesign({ ...design, mustSurvive: { ...design.mustSurvive, components } })
 }
 
-/** Boxes may have been moved since the remedy was found. */
+/** Boxes may have been moved, and guesses confirmed, since the remedy was found. */
 function designOf(remedy: TestedRemedy, open: Run): DesignDocument {
-  const { layout: _, ...design } = remedy.run.design
-  const layout = open.design?.layout
-  return layout ? { ...design, layout } : design
+  const { layout, guessed } = requireDesign(open.design ?? remedy.run.design)
+  return writeDesign({ ...requireDesign(remedy.run.design), layout, guessed })
 }
 
 function editAndPlay(edit: (run: Run) => Run): boolean {
