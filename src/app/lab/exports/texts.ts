@@ -33,6 +33,7 @@ const en = {
     saved: (name: string) => `Saved: ${name}`,
     seed: (seed: number) => `seed ${seed}`,
     failed: (cause: string) => `The file could not be created. The browser reported: ${cause}`,
+    noPng: 'This browser could not create the PNG image. Save an SVG image instead.',
     noView: 'There is no view on screen to export. Show the run, then try again.',
     tooLong: (max: number) =>
       `This run has more than ${enFormat.number(max)} events, which is too many to export. Shorten the run and try again.`,
@@ -74,6 +75,7 @@ const fr: typeof en = {
     saved: (name) => `Enregistré : ${name}`,
     seed: (seed) => `graine ${seed}`,
     failed: (cause) => `Le fichier n’a pas pu être créé. Le navigateur signale : ${cause}`,
+    noPng: 'Ce navigateur n’a pas pu créer l’image PNG. Enregistrez plutôt une image SVG.',
     noView: 'Aucune vue n’est affichée. Affichez l’exécution, puis réessayez.',
     tooLong: (max) =>
       `Cette exécution dépasse la limite d’export de ${frFormat.number(max)} événements. Raccourcissez-la, puis réessayez.`,

@@ -21,6 +21,8 @@ const en = {
   },
   noVideo:
     'This browser cannot encode H.264, the video format for PowerPoint and Keynote. Save a GIF, which they also play, or try another browser.',
+  droppedFrames:
+    'This browser’s encoder dropped some frames, so the video was not saved. Save a GIF, which PowerPoint and Keynote also play, or try another browser.',
   insecure:
     'Browsers only encode video on a page that is served over HTTPS. Save a GIF, which PowerPoint and Keynote also play.',
   tooLong: (seconds: number, max: number) =>
@@ -49,6 +51,8 @@ const fr: typeof en = {
   },
   noVideo:
     'Ce navigateur ne sait pas encoder en H.264, le format vidéo de PowerPoint et de Keynote. Enregistrez un GIF, qu’ils lisent aussi, ou essayez un autre navigateur.',
+  droppedFrames:
+    'L’encodeur de ce navigateur a perdu des images, et la vidéo n’a donc pas été enregistrée. Enregistrez un GIF, que PowerPoint et Keynote lisent aussi, ou essayez un autre navigateur.',
   insecure:
     'Les navigateurs n’encodent de vidéo que sur une page servie en HTTPS. Enregistrez un GIF, que PowerPoint et Keynote lisent aussi.',
   tooLong: (seconds, max) =>

@@ -47,7 +47,7 @@ export function createVideoEncoder(): Encoder {
     },
     async finish() {
       await encoder.flush().catch((error) => Promise.reject(failure ?? error))
-      if (!description || samples.length !== frameCount) throw new Error('The video encoder has dropped frames.')
+      if (!description || samples.length !== frameCount) throw new ExportError(clipText((texts) => texts.droppedFrames))
       const bytes = ArrayBuffer.isView(description)
         ? new Uint8Array(description.buffer, description.byteOffset, description.byteLength)
         : new Uint8Array(description)

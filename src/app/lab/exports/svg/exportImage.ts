@@ -14,7 +14,8 @@ import { nameSides } from '../../../display/comparison/comparedFields.ts'
 import { type VisibleView, visibleViews } from '../../../display/views/visibleViews.ts'
 import type { Messages } from '../../../ui/i18n/allTexts.ts'
 import { MESSAGES } from '../../../ui/i18n/messages.ts'
-import { exportTexts } from '../texts.ts'
+import { ExportError } from '../exportFailure.ts'
+import { exportText, exportTexts } from '../texts.ts'
 import { isTransparent } from './htmlToSvg.ts'
 import { fontAttributes, paintAttributes } from './svgAttributes.ts'
 import { drawView } from './viewToSvg.ts'
@@ -42,9 +43,9 @@ export function toSvgBlob({ svg }: SvgImage): Blob {
 
 export async function toPngBlob(image: SvgImage): Promise<Blob> {
   const { canvas } = await rasterize(image)
-  return new Promise((resolve, reject) => {
-    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('canvas.toBlob returned no image'))), 'image/png')
-  })
+  const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'))
+  if (!blob) throw new ExportError(exportText((exports) => exports.noPng))
+  return blob
 }
 
 export function toDataUrl({ svg }: SvgImage): string {
@@ -100,7 +101,7 @@ async function drawImage(run: Run, pattern: Pattern): Promise<SvgImage> {
     return drawPanel(views, sideLabel(side, run, pattern), defs)
   })
   const [first] = drawnViews
-  if (!first) throw new Error('No view is on screen.')
+  if (!first) throw new ExportError(exportText((exports) => exports.noView))
   // Crops both stages of a comparison to the same vertical range, so that each node appears at the same height in both.
   const top = Math.min(...drawnViews.map((drawnView) => drawnView.top))
   const bottom = Math.max(...drawnViews.map((drawnView) => drawnView.bottom))
