@@ -55,6 +55,36 @@ test('the card says what a safeguard guards against, plays up to its harm, and l
   await expect(lab.showHarm).toBeVisible()
 })
 
+test('quick clicks press nothing that has taken a button’s place, but Pause follows Play', async ({ page }) => {
+  const lab = await visit(page, BANKS)
+  const bank = (name: string) => lab.pictureParts.getByRole('button', { name: new RegExp(`^Bank ${name}, `) })
+  const threeClicks = { clickCount: 3, delay: 50 }
+  await bank('A').press('c')
+  await lab.pause()
+  await lab.playback.getByRole('button', { name: lab.labels.playback.play }).dblclick({ delay: 50 })
+  await expect(lab.drawing).toHaveAttribute('data-playing', 'false')
+
+  // The switch is moved under the pointer, wherever the layout would have put it.
+  const undo = lab.changes.getByRole('button', { name: lab.labels.playback.undo })
+  const { x = 0, y = 0, width = 0, height = 0 } = (await undo.boundingBox()) ?? {}
+  await undo.click()
+  await expect(lab.changes).toHaveCount(0)
+  const place = `position: fixed; z-index: 99; left: ${x}px; top: ${y}px; width: ${width}px; height: ${height}px`
+  await lab.decisionLog.evaluate((element, style) => element.setAttribute('style', style), place)
+  for (const clickCount of [2, 3, 4]) {
+    await page.mouse.down({ clickCount })
+    await page.mouse.up({ clickCount })
+    await expect(lab.decisionLog).toBeChecked()
+  }
+
+  for (const name of ['A', 'B', 'C']) await bank(name).press('c')
+  await lab.changes.getByRole('listitem').first().getByRole('button').last().click(threeClicks)
+  await expect(lab.changes.getByRole('listitem')).toHaveCount(2)
+  // A button that stays in place takes every click.
+  await undo.click(threeClicks)
+  await expect(lab.changes.getByRole('listitem')).toHaveCount(1)
+})
+
 test('a safeguard without a situation offers the search, and a task offers neither', async ({ page }) => {
   const lab = await visit(page, '#/crdt?situation=your-turn&at=1s')
   await page.getByRole('checkbox', { name: 'Hold back early edits' }).click()

@@ -15,6 +15,7 @@ export function PlayButton() {
       aria-label={title}
       title={title}
       aria-keyshortcuts="Space"
+      data-plays
       onClick={usePlayback.getState().toggle}
     >
       <Icon name={playing ? 'pause' : 'play'} size={20} />

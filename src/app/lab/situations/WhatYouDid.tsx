@@ -89,6 +89,7 @@ export function WhatYouDid({ pattern, run }: Props) {
               icon={change.kind === 'removed' ? 'undo' : 'close'}
               size={14}
               title={change.kind === 'removed' ? texts.restoreScript : texts.removeChange(describe(change))}
+              data-deletes
               onClick={() => revert(change)}
             />
           </li>

@@ -45,6 +45,7 @@ export function Steps({ explanation: { steps, faults, faultsNote }, endUs, actio
           <button
             type="button"
             className={controls.primary}
+            data-plays
             onClick={() => (isPlaying && shown ? showStep(shown) : playSteps(steps, endUs))}
           >
             <Icon name={isPlaying ? 'pause' : 'play'} size={14} />

@@ -94,6 +94,7 @@ export function FigureBar({ figure, choices, clip, playback: { player, reducesMo
           icon={isPaused ? 'play' : 'pause'}
           size={18}
           title={isPaused ? texts.play : texts.pause}
+          data-plays
           onClick={isPaused ? player.play : player.pause}
         />
         <button type="button" className={css.action} onClick={replay}>

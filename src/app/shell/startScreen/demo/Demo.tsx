@@ -81,6 +81,7 @@ export function Demo({ frame }: { readonly frame: RefObject<HTMLElement | null> 
         <IconButton
           icon={isPaused ? 'play' : 'pause'}
           title={isPaused ? texts.play : texts.pause}
+          data-plays
           onClick={isPaused ? player.play : player.pause}
         />
       </div>
