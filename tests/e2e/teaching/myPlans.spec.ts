@@ -63,6 +63,11 @@ test('a plan is assembled, reordered, kept, and shared as a link and as a file',
   await expect(dialog.getByRole('alert')).toContainText('Students cannot open this link')
   await dialog.getByRole('checkbox', { name: 'Include the notes in the link' }).check()
   const linkWithNotes = await copyWith(button(dialog, 'Copy plan link'))
+  // The author's own plan opens, although the link leaves out its notes.
+  await page.goto(link)
+  await unfoldForTeachers(dialog)
+  await expect(dialog.getByRole('checkbox', { name: 'Show the notes for the teacher' })).toBeVisible()
+  await expect(page.getByText(title, { exact: true })).toHaveCount(1)
 
   const received = visitor.getByRole('dialog')
   await visitor.goto(link.slice(0, -30))

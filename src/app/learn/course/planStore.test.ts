@@ -1,8 +1,12 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { sample } from '../../../../tests/tools/level.ts'
 import { untranslated } from '../../../runs/plans/plan.ts'
 import { parsePlanFile, writePlanFile } from '../../../runs/plans/planFile.ts'
+import { readPlanLink } from '../../../runs/plans/planLink.ts'
 import { createFakeStorage } from '../../../session/testing/fakeStorage.ts'
+import { BUILT_INS } from './builtIns.ts'
 import { plans as builtInPlans } from './plans.ts'
+import { sharedPlanLink } from './sharedPlanLink.ts'
 
 let storage = createFakeStorage()
 
@@ -38,10 +42,26 @@ test('two tabs keep each other’s plans, and leave alone an entry from a newer 
 test('a received plan is kept once, and never replaces one with the same title', async () => {
   const { addPlan, keepReceivedPlan, useMyPlans } = await openTab()
   const own = addPlan({ ...planCalled('Week 1'), notes: untranslated('Mine') })
-  const received = keepReceivedPlan(planCalled('Week 1'))
-  expect(keepReceivedPlan(planCalled('Week 1'))).toBe(received)
+  const theirs = { ...planCalled('Week 1'), notes: untranslated('Theirs') }
+  const received = keepReceivedPlan(theirs)
+  expect(keepReceivedPlan(theirs)).toBe(received)
   expect(new Set(useMyPlans.getState().plans)).toEqual(new Set([own, received]))
 })
+
+test.each(sample(builtInPlans, 3))(
+  'the link of a copy of $id with notes opens that copy',
+  { tags: 'long' },
+  async (builtIn) => {
+    const { addPlan, keepReceivedPlan, useMyPlans } = await openTab()
+    const notes = untranslated('Mine')
+    const own = addPlan({ ...builtIn, notes, parts: builtIn.parts.map((part) => ({ ...part, notes })) })
+    for (const includesNotes of [false, true]) {
+      const read = await readPlanLink((await sharedPlanLink(own, { includesNotes })).hash, BUILT_INS)
+      expect('plan' in read && keepReceivedPlan(read.plan)).toEqual(own)
+    }
+    expect(useMyPlans.getState().plans).toEqual([own])
+  },
+)
 
 test('without storage, a plan stays in the tab and is marked as unsaved', async () => {
   vi.stubGlobal('localStorage', undefined)

@@ -3,7 +3,7 @@
 // is left as it is.
 import { create } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import type { Plan, PlanContent } from '../../../runs/plans/plan.ts'
+import { type Plan, type PlanContent, withoutNotes } from '../../../runs/plans/plan.ts'
 import { parsePlanFile, writePlanFile } from '../../../runs/plans/planFile.ts'
 import { keysWithPrefix } from '../../../session/persistence/storage.ts'
 import { createStoredValues, onStorageChange, warnOfUnsavedWork } from '../../../session/persistence/storedValue.ts'
@@ -94,10 +94,11 @@ export function addPlan(content: Omit<Plan, 'id'>): Plan {
   return plan
 }
 
-/** Adds a received plan, unless an identical one is already kept. It never replaces a plan. */
+/** Adds a received plan, unless it is already kept, perhaps with notes that its link leaves out. It never replaces a plan. */
 export function keepReceivedPlan(content: PlanContent): Plan {
   const file = writePlanFile(content)
-  const kept = useMyPlans.getState().plans.find((plan) => writePlanFile(plan) === file)
+  const isSame = (plan: Plan) => writePlanFile(plan) === file || writePlanFile(withoutNotes(plan)) === file
+  const kept = useMyPlans.getState().plans.find(isSame)
   if (kept) return kept
   const plan = newPlan(content)
   writePlan(plan)
