@@ -93,6 +93,24 @@ test('a learner goes from the template to a passing answer, which survives a rel
   await expect(panel.getByRole('button', { name: /^done Token bucket/ })).toBeVisible()
 })
 
+test('the link to hand in, and a shared one, hold a program that has not run yet', async ({ page }) => {
+  const { texts, button, openTab, write, readShareDialog } = editorOf(page)
+  const programOf = async (link: string) => (await simulate(link)).report.run.program
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  // The pause in typing, after which the draft runs, never ends.
+  await page.addInitScript((pauseMs) => {
+    const { setTimeout } = window
+    Reflect.set(window, 'setTimeout', (run: () => void, ms: number) => (ms === pauseMs ? 0 : setTimeout(run, ms)))
+  }, 700)
+  await page.goto(LINK)
+  await openTab('checks')
+  await expect(button(texts.copyLink)).toBeEnabled()
+  await write(SOLUTION)
+  expect(await programOf(await copyWith(button(texts.copyLink)))).toBe(SOLUTION)
+  await expect(page.getByRole('heading', { name: texts.mark(10) })).toBeVisible()
+  expect(await programOf((await readShareDialog()).link)).toBe(SOLUTION)
+})
+
 test('the list of exercises gives their difficulty, and folds a teacher’s buttons away', async ({ page }) => {
   const project = page.getByRole('dialog').getByRole('button', { name: planTexts.en.project })
   await page.goto('./#/')

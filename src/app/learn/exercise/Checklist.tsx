@@ -11,6 +11,7 @@ import { TOO_SLOW_TO_JUDGE } from '../../../runs/grading/gradeResult.ts'
 import { type Marking, markChecks } from '../../../runs/grading/mark.ts'
 import { mayBeSymptom } from '../../../runs/grading/shownFailure.ts'
 import { useSession } from '../../../session/store.ts'
+import { PROGRAM_LENGTH_MAX } from '../../../sim/limits.ts'
 import type { Run } from '../../../sim/run.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { Icon } from '../../../view/icons.tsx'
@@ -21,6 +22,7 @@ import controls from '../../ui/components/controls.module.css'
 import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { NextPart } from '../course/NextPart.tsx'
+import { useShownProgram } from './answerStore.ts'
 import css from './Checklist.module.css'
 import { hasPassed, restartChecks, useChecks } from './checkStore.ts'
 import { LevelTable } from './LevelTable.tsx'
@@ -180,13 +182,21 @@ function CheckItem({ exercise, title, check }: CheckItemProps) {
   )
 }
 
-/** A partial mark counts too, so any answer that has a mark can be handed in. */
+/** A partial mark counts too, so any answer that has a mark can be handed in. The editor may be ahead of the run. */
 function HandIn({ pattern, run }: { readonly pattern: Pattern; readonly run: Run }) {
   const texts = useTexts(exerciseTexts)
-  const link = useLink(run, pattern)
+  const program = useShownProgram(run)
+  const link = useLink(
+    useMemo(() => ({ ...run, program }), [run, program]),
+    pattern,
+  )
   return (
     <>
-      <CopyButton text={link?.url ?? ''} title={texts.copyLink} disabled={!link} />
+      <CopyButton
+        text={link?.url ?? ''}
+        title={texts.copyLink}
+        disabled={!link || program.length > PROGRAM_LENGTH_MAX}
+      />
       {link?.tooLong && <p className={css.tooLong}>{texts.linkTooLong}</p>}
     </>
   )

@@ -11,7 +11,7 @@ import controls from '../../ui/components/controls.module.css'
 import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useProgramError } from '../../ui/notices/useProgramError.ts'
-import { useAnswer } from './answerStore.ts'
+import { useAnswer, useShownProgram } from './answerStore.ts'
 import { RunCost } from './blankPage/RunCost.tsx'
 import { WorkloadBar } from './blankPage/WorkloadBar.tsx'
 import { useChecks } from './checkStore.ts'
@@ -37,7 +37,7 @@ export function ExercisePanel({ exercise, run }: Props) {
   const { draft, revision, isOwn } = useAnswer()
   const { template, contract } = setupOf(exercise, run.variant)
   const program = run.program ?? ''
-  const source = isOwn && draft !== null ? draft : program
+  const source = useShownProgram(run)
   const error = useProgramError()
   const areTabsBeside = useAreTabsBeside()
   const limit = useSession((session) => session.limit)

@@ -20,6 +20,7 @@ import { PROGRAM_LENGTH_MAX } from '../../../sim/limits.ts'
 import type { Run } from '../../../sim/run.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { persistStorage } from '../../ui/state/persistStorage.ts'
+import { useUiStore } from '../../ui/state/uiStore.ts'
 
 interface AnswerState {
   /** The learner's draft for the open exercise, or null if they have none. */
@@ -44,6 +45,11 @@ export const useAnswer = create<AnswerState>()(() => ({
   isSaved: true,
   replacedDraft: null,
 }))
+
+/** Returns the text that the editor shows. */
+export function useShownProgram({ program = '' }: Run): string {
+  return useAnswer(({ draft, isOwn }) => (isOwn && draft !== null ? draft : program))
+}
 
 const PAUSE_MS = 700
 /** Code that does not parse is probably half typed, so its error is reported later. */
@@ -206,6 +212,10 @@ function followRun(run: Run | null): void {
 followRun(useSession.getState().run)
 useSession.subscribe(({ run }, before) => {
   if (run?.exercise !== before.run?.exercise || run?.program !== before.run?.program) followRun(run)
+})
+// A dialog that shares or saves the run must not wait for the pause in typing.
+useUiStore.subscribe(({ dialog }, before) => {
+  if (dialog && !before.dialog && useAnswer.getState().isOwn) runDraft()
 })
 onStorageChange(followStorage)
 warnOfUnsavedWork(() => ![...editedExercises].every(isDraftSaved))
