@@ -14,7 +14,10 @@ const highlighting = HighlightStyle.define([
 
 const underline = (colour: string) => ({
   backgroundImage: 'none',
-  textDecoration: `underline wavy ${colour}`,
+  // WebKit rejects a style or a colour in the shorthand.
+  textDecorationLine: 'underline',
+  textDecorationStyle: 'wavy',
+  textDecorationColor: colour,
   textDecorationSkipInk: 'none',
   textUnderlineOffset: '3px',
 })
