@@ -1,5 +1,6 @@
 // The service worker. It stores one build of the page in a cache of its own, and serves files from the cache before
 // trying the network. A new build installs alongside it, and waits until a tab activates it or all tabs are closed.
+// It is written by hand because a tab must run one version throughout, which needs more glue than a library would save.
 import { cachePrefixOf, isServedByMoodle, type Manifest, type ServiceWorkerRequest } from './protocol.ts'
 
 declare const self: ServiceWorkerGlobalScope

@@ -1,6 +1,7 @@
 // An immutable map with string keys. An update returns a new map that shares most of its structure with the old one, so
 // the state of a disk, machine or monitor can hold thousands of entries. Implemented as a hash trie (Bagwell, "Ideal
 // Hash Trees", 2001).
+// It is our own because traces depend on its order, which a library could change in any release.
 
 type Entry<V> = readonly [key: string, value: V]
 

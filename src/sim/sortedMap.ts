@@ -2,6 +2,7 @@
 // previous version, so states that checkpoints refer to can hold thousands of entries (open calls, queues, deadlines).
 // Implemented as a treap whose priorities are hashes of the keys (Seidel and Aragon, "Randomized Search Trees", 1996),
 // so equal contents always have the same shape.
+// It is our own because traces depend on its order, which a library could change in any release.
 
 interface TreeNode<V> {
   readonly key: number

@@ -1,4 +1,5 @@
 // Streams the XML files of a workbook, which can be far larger than the values that they hold.
+// A spreadsheet library would hold each unpacked sheet in memory, whereas we must stop at our limits while reading.
 import { Parser } from 'htmlparser2'
 import type { ZipEntry } from './unzip.ts'
 

@@ -1,5 +1,6 @@
 // A JSON parser for files edited by hand. It accepts comments, trailing commas, unquoted keys, single quotes and the
 // curly quotes that word processors insert. Errors give the line number, and duplicate keys are an error.
+// It is our own because the lenient libraries accept a duplicate key or a truncated file in silence.
 import { NESTING_MAX, nestedTooDeeply } from '../../designer/exchange/nesting.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import * as errorTexts from './jsonErrorTexts.ts'

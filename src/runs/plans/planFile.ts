@@ -1,5 +1,6 @@
 // The file format of a course plan, which is also how links and the browser's storage hold one. Parsing checks the
 // structure only; readPlan.ts checks that the parts exist.
+// It is written by hand because the start page reads the stored plans, and zod would enlarge a first visit’s download.
 import { unknownName } from '../../sim/interventions/syntax/unknownName.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { parseLenientJson } from '../files/lenientJson.ts'

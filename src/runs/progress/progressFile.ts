@@ -1,5 +1,6 @@
 // The file format of a learner's progress, which is also how the browser's storage holds it. Parsing checks the
 // structure only, so that the records of stories that this version lacks are kept.
+// It is written by hand because the start page reads the stored progress, and zod would enlarge a first visit’s download.
 import { unknownName } from '../../sim/interventions/syntax/unknownName.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { parseLenientJson } from '../files/lenientJson.ts'

@@ -1,4 +1,5 @@
 // The event queue: a binary min-heap ordered by time, then by sequence number.
+// It is our own because traces depend on its order, which a library could change in any release.
 
 export interface Timed {
   readonly at: number

@@ -3,6 +3,7 @@
 // is computed once, on first use.
 // It supports nested states, top-level parallel regions and top-level final states. It does not support nested final
 // states, history states or invoked actors.
+// XState could step the machines itself, but runs are faster with this table, which is tested to give the same traces.
 import type { AnyMachineSnapshot, AnyStateMachine, AnyStateNode, AnyTransitionDefinition, StateValue } from 'xstate'
 import {
   type ActionDefinition,

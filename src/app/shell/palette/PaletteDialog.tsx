@@ -1,4 +1,5 @@
 // The command palette: a search field over a grouped list of commands. Follows the ARIA combobox pattern.
+// It is our own because most of its code is the bilingual search, which a combobox library would not replace.
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { Icon } from '../../../view/icons.tsx'
 import type { CommandGroup } from '../../ui/commands/command.ts'

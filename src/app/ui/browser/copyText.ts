@@ -1,5 +1,6 @@
 // Copies text to the clipboard. A page served over plain HTTP, as in a classroom, has no `navigator.clipboard`
 // (https://developer.mozilla.org/docs/Web/API/Navigator/clipboard), so the fallback copies from a hidden text area.
+// A library’s fallback would have to copy HTML too, work in a modal dialog, and leave the text selected if it fails.
 import { useSession } from '../../../session/store.ts'
 import { toLocalizedText } from '../i18n/messages.ts'
 import { linksAsHtml } from './linksAsHtml.ts'

@@ -1,6 +1,7 @@
 // A context menu that follows the ARIA menu pattern: arrow keys, typeahead, Escape, and focus restored on close. A
 // backdrop covers the page, so the click that dismisses the menu has no other effect. A menu with a shortlist opens as
 // a small bar, whose last item leads to the others.
+// It is our own because the shortlist and the placement beside a drawn node would need more glue than a library saves.
 import { Fragment, type KeyboardEvent, useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
 import { Icon, type IconName } from '../../../view/icons.tsx'
 import type { MenuAnchor } from '../../../view/input/elements.ts'
