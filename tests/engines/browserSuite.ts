@@ -1,5 +1,5 @@
 // The tests that run in Firefox and WebKit: traces match Node's, and the basic interactions work.
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, test, vi } from 'vitest'
 import { shareTexts } from '../../src/app/lab/share/texts.ts'
 import { exerciseTexts } from '../../src/app/learn/exercise/texts.ts'
 import { en } from '../../src/app/ui/i18n/allTexts.ts'
@@ -10,14 +10,15 @@ import { readLink } from '../../src/runs/links/link.ts'
 import { actionTexts } from '../../src/view/input/tools/actionTexts.ts'
 import { timelineTexts } from '../../src/view/timeline/texts.ts'
 import { hashInNode } from '../tools/faultedRuns.ts'
+import { isExhaustive } from '../tools/level.ts'
 import type { BrowserDriver, BrowserSession } from './driver.ts'
 import { hashInBrowser, TRACE_SETS } from './hashes.ts'
-import { createPage, type Page } from './page.ts'
+import { JOURNEYS } from './journeys.ts'
+import { createPage, exactly, type Page, WAIT_OPTIONS } from './page.ts'
+import { FAILING_SCRIPTS } from './watchedSite.ts'
 
 /** The display name of the node to crash in each tested pattern. These two patterns have a lot of custom drawing. */
 const NODE_BY_PATTERN = { 'leader-election': 'n1', 'partitioned-log': 'Broker 1' } as const
-
-const exactly = (name: string) => new RegExp(`^${name}$`)
 
 declare module 'vitest' {
   interface TaskMeta {
@@ -49,7 +50,7 @@ export function testInBrowser(name: string, { packages, otherSystems, isInstalle
     task.meta.warning = warning
     skip(warning)
   })
-  afterEach(() => expect(session?.errors() ?? [], 'errors or warnings in the page').toEqual([]))
+  afterEach(async () => expect((await session?.errors()) ?? [], 'errors or warnings in the page').toEqual([]))
   afterAll(() => session?.close())
 
   describe(name, () => {
@@ -57,6 +58,19 @@ export function testInBrowser(name: string, { packages, otherSystems, isInstalle
       const traces = inject(key)
       await page.navigate(`${address}favicon.svg`)
       expect(await hashInBrowser(page.call, traces)).toEqual(traces)
+    })
+
+    test.each(Object.keys(FAILING_SCRIPTS))('an error that is %s in the page is reported', async (failure) => {
+      await page.navigate(`${address}#/`)
+      await page.call(
+        (src) => document.head.append(Object.assign(document.createElement('script'), { src })),
+        `${failure}.js`,
+      )
+      const errors: string[] = []
+      await vi.waitFor(async () => {
+        errors.push(...((await session?.errors()) ?? []))
+        expect(errors).toEqual([expect.stringContaining(failure)])
+      }, WAIT_OPTIONS)
     })
 
     // The tests after this one run from the service worker's cache.
@@ -111,6 +125,16 @@ export function testInBrowser(name: string, { packages, otherSystems, isInstalle
       await page.find('slider', exactly('Number of leaders'))
       expect(await page.call(findVisibleHiddenText)).toEqual([])
     })
+
+    test.each([
+      ['a glossary term', '#/lesson/retry', 'main p [role=button][aria-haspopup=dialog]:not([aria-label])'],
+      ['the playback speed', '#/leader-election?until=5s&at=2s', `button[title="${en.playback.speed}"]`],
+    ])('%s has a dotted underline', async (_, hash, selector) => {
+      await page.navigate(address + hash)
+      await expect.poll(() => page.call(readDecoration, selector), WAIT_OPTIONS).toBe('underline dotted')
+    })
+
+    if (isExhaustive()) test.each(Object.entries(JOURNEYS))('%s', (_, journey) => journey(page, address))
   })
 }
 
@@ -130,4 +154,11 @@ function findVisibleHiddenText(): string[] {
     return document.elementsFromPoint(x + width / 2, y + height / 2).includes(element)
   })
   return visible.map(({ textContent }) => textContent ?? '')
+}
+
+// This function runs in the page.
+function readDecoration(selector: string): string | null {
+  const element = document.querySelector(selector)
+  const style = element && getComputedStyle(element)
+  return style && `${style.textDecorationLine} ${style.textDecorationStyle}`
 }

@@ -11,8 +11,10 @@ export const commands = {
 
 export interface BrowserSession {
   send(command: keyof typeof commands, body: object): Promise<unknown>
-  /** Returns the console errors, console warnings and uncaught exceptions of pages and workers. */
-  errors(): string[]
+  /** Returns the console errors, console warnings and uncaught exceptions since the last call. */
+  errors(): Promise<string[]>
+  /** The folder in which the browser saves downloads. */
+  readonly downloads: string
   close(): Promise<void>
 }
 

@@ -1,8 +1,9 @@
 // Drives Firefox over Marionette, its own TCP protocol for WebDriver commands.
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createConnection, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
+import { createInterface } from 'node:readline'
 import {
   type BrowserDriver,
   type BrowserSession,
@@ -21,6 +22,9 @@ const preferences = {
   'ui.prefersReducedMotion': 1,
   'devtools.console.stdout.content': true,
   'browser.dom.window.dump.enabled': true,
+  // Save downloads in `browser.download.dir`, and show no panel over the page.
+  'browser.download.folderList': 2,
+  'browser.download.alwaysOpenPanel': false,
   // Disable all background network requests.
   'app.normandy.enabled': false,
   'app.update.disabledForTesting': true,
@@ -60,14 +64,17 @@ export const firefox: BrowserDriver = {
 
 async function start(): Promise<BrowserSession> {
   const profile = mkdtempSync(join(tmpdir(), 'faultline-firefox-'))
-  const lines = Object.entries(preferences).map(([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`)
+  const downloads = join(profile, 'downloads')
+  mkdirSync(downloads)
+  const settings = { ...preferences, 'browser.download.dir': downloads }
+  const lines = Object.entries(settings).map(([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`)
   writeFileSync(join(profile, 'user.js'), lines.join(''))
   const args = ['--headless', '--marionette', '--no-remote', '--profile', profile]
-  const child = startChild(executable, args, ['ignore', 'pipe', 'ignore'])
-  let output = ''
-  child.stdout?.on('data', (data) => {
-    output += data
-  })
+  const child = startChild(executable, args, ['ignore', 'pipe', 'pipe'])
+  const output: string[] = []
+  // The console goes to the first stream, and uncaught exceptions to the second.
+  for (const input of [child.stdout, child.stderr])
+    if (input) createInterface({ input }).on('line', (line) => output.push(line))
   const close = async () => {
     await stopChild(child)
     rmSync(profile, { recursive: true, force: true })
@@ -79,7 +86,8 @@ async function start(): Promise<BrowserSession> {
     await call('WebDriver:NewSession', { timeouts: TIMEOUTS })
     return {
       send: (command, body) => call(commands[command].name, body),
-      errors: () => findErrors(output),
+      errors: async () => findErrors(output.splice(0)),
+      downloads,
       close,
     }
   } catch (error) {
@@ -89,10 +97,8 @@ async function start(): Promise<BrowserSession> {
 }
 
 /** Extracts the errors of pages and workers from Firefox's output, skipping Firefox's own internal errors. */
-function findErrors(output: string): string[] {
-  return output
-    .split('\n')
-    .filter((line) => /^(console\.(error|warn|assert): (?!\w+:)|JavaScript \w+: http)/.test(line))
+function findErrors(lines: readonly string[]): string[] {
+  return lines.filter((line) => /^(console\.(error|warn|assert): (?!\w+:)|JavaScript \w+: http)/.test(line))
 }
 
 type Call = (name: string, body: object) => Promise<unknown>

@@ -1,13 +1,20 @@
-// A minimal page API over WebDriver: it finds elements by role and accessible name, and clicks them.
+// A minimal page API over WebDriver: it finds elements by role and accessible name, and acts on them.
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { vi } from 'vitest'
 import type { BrowserSession } from './driver.ts'
 
 const SELECTORS = {
   button: 'button, summary, [role=button]',
+  checkbox: 'input[type=checkbox]',
+  heading: 'h1, h2, h3',
   menuitem: '[role=menuitem]',
   radio: 'input[type=radio]',
+  row: 'tr',
   slider: '[role=slider]',
   status: 'output',
+  tab: '[role=tab]',
+  textbox: 'textarea, [role=textbox]',
   timer: '[role=timer]',
 } as const
 
@@ -15,6 +22,7 @@ type Role = keyof typeof SELECTORS
 
 interface FoundElement {
   readonly text: string
+  readonly isChecked: boolean
   /** The centre of the element, or of its label if it has one, in px. */
   readonly x: number
   readonly y: number
@@ -24,7 +32,12 @@ interface FoundElement {
  * The timeout and polling interval for finding an element, in ms. The timeout is generous so that a busy machine does
  * not fail a test.
  */
-const WAIT_OPTIONS = { timeout: 120_000, interval: 50 }
+export const WAIT_OPTIONS = { timeout: 120_000, interval: 50 }
+
+export const exactly = (name: string) => new RegExp(`^${name}$`)
+
+/** WebDriver's code for this key. */
+const CONTROL = '\uE009'
 
 export function createPage(session: BrowserSession) {
   /** Calls a function inside the page, where it can use only the page's globals and its arguments. */
@@ -40,7 +53,7 @@ export function createPage(session: BrowserSession) {
     return value
   }
 
-  /** Waits until a matching element is visible and not busy. */
+  /** Waits until a matching element is visible, enabled and not busy. */
   function find(role: Role, name: RegExp): Promise<FoundElement> {
     const tryFind = async () => {
       const element = await call(findElement, SELECTORS[role], name.source)
@@ -66,6 +79,29 @@ export function createPage(session: BrowserSession) {
     call,
     find,
     click,
+    async check(name: RegExp): Promise<void> {
+      if (!(await find('checkbox', name)).isChecked) await click('checkbox', name)
+    },
+    /** Replaces the text of a field at once, as pasting does. */
+    async fill(name: RegExp, text: string): Promise<void> {
+      await click('textbox', name)
+      const keys = [CONTROL, 'a']
+      const steps = ['keyDown', 'keyUp'].flatMap((type) => keys.map((value) => ({ type, value })))
+      await session.send('performActions', { actions: [{ type: 'key', id: 'keyboard', actions: steps }] })
+      await call((inserted) => document.execCommand('insertText', false, inserted), text)
+    },
+    dropFile: (name: string, text: string) => call(dropFile, name, text),
+    /** Waits until the browser has saved a file with such a name, and returns its text. */
+    readDownload(name: RegExp): Promise<string> {
+      const tryRead = () => {
+        const file = readdirSync(session.downloads).find((saved) => name.test(saved))
+        // Firefox first creates an empty file.
+        const text = file && readFileSync(join(session.downloads, file), 'utf8')
+        if (!text) throw new Error(`There is no download ${name}.`)
+        return text
+      }
+      return vi.waitFor(tryRead, WAIT_OPTIONS)
+    },
     /** Always loads the page afresh, even if only the URL's hash differs. */
     async navigate(url: string): Promise<void> {
       await session.send('navigate', { url: 'about:blank' })
@@ -76,16 +112,24 @@ export function createPage(session: BrowserSession) {
 
 export type Page = ReturnType<typeof createPage>
 
-// Returns the first visible element that matches the selector and the name and is not busy, or null. This function runs
+// Returns the first visible element that matches the selector and the name and can be used, or null. This function runs
 // in the page.
 function findElement(selector: string, name: string): FoundElement | null {
   for (const element of document.querySelectorAll<HTMLElement>(selector)) {
-    const label = element instanceof HTMLInputElement ? element.labels?.[0] : undefined
+    const label = element.matches('input, textarea') ? (element as HTMLInputElement).labels?.[0] : undefined
     const text = (element.getAttribute('aria-label') ?? (label ?? element).textContent ?? '').trim()
-    if (!new RegExp(name).test(text) || element.getAttribute('aria-busy') === 'true') continue
+    if (!new RegExp(name).test(text) || element.matches('[aria-busy=true], :disabled')) continue
     element.scrollIntoView({ block: 'nearest', inline: 'nearest' })
     const { x, y, width, height } = (label ?? element).getBoundingClientRect()
-    if (width > 0) return { text: element.textContent?.trim() ?? '', x: x + width / 2, y: y + height / 2 }
+    const isChecked = element.matches(':checked')
+    if (width > 0) return { text: element.textContent?.trim() ?? '', isChecked, x: x + width / 2, y: y + height / 2 }
   }
   return null
+}
+
+// This function runs in the page.
+function dropFile(name: string, text: string): void {
+  const dataTransfer = new DataTransfer()
+  dataTransfer.items.add(new File([text], name))
+  document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
 }

@@ -1,6 +1,6 @@
 // Drives the GTK port of WebKit, Safari's engine, through its WebDriver server on a virtual display.
 import type { ChildProcess } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,6 +13,7 @@ import {
   TIMEOUTS,
   waitForStartup,
 } from './driver.ts'
+import { TAKE_ERRORS } from './watchedSite.ts'
 
 export const webkit: BrowserDriver = {
   packages: ['webkit2gtk-driver', 'xvfb'],
@@ -57,17 +58,15 @@ async function start(): Promise<BrowserSession> {
     )
     const browserOptions = {
       binary: writeLauncher(home),
-      args: ['--automation', '--enable-write-console-messages-to-stdout=true'],
+      args: ['--automation'],
     }
     const capabilities = { alwaysMatch: { timeouts: TIMEOUTS, 'webkitgtk:browserOptions': browserOptions } }
     const { sessionId } = (await post(`${address}/session`, { capabilities })) as { sessionId: string }
     const session = `${address}/session/${sessionId}`
     return {
       send: (command, body) => post(`${session}/${commands[command].path}`, body),
-      errors: () =>
-        readFileSync(join(home, 'console.log'), 'utf8')
-          .split('\n')
-          .filter((line) => /^CONSOLE .*(ERROR|WARN)/.test(line)),
+      errors: async () => (await post(`${session}/execute/sync`, { script: TAKE_ERRORS, args: [] })) as string[],
+      downloads: home,
       close: async () => {
         await fetch(session, { method: 'DELETE' }).catch(() => {})
         await close()
@@ -80,15 +79,15 @@ async function start(): Promise<BrowserSession> {
 }
 
 /**
- * Writes a script that starts the browser, and returns its path. The script redirects console output to a file, since
- * the driver does not expose it, and disables GTK animations, which pages see as `prefers-reduced-motion`.
+ * Writes a script that starts the browser, and returns its path. The script sends downloads to `home`, and disables GTK
+ * animations, which pages see as `prefers-reduced-motion`.
  */
 function writeLauncher(home: string): string {
   const path = join(home, 'browser')
   mkdirSync(join(home, 'gtk-3.0'))
   writeFileSync(join(home, 'gtk-3.0', 'settings.ini'), '[Settings]\ngtk-enable-animations=0\n')
-  const command = `stdbuf -oL setpriv --pdeathsig KILL ${findMiniBrowser()} "$@"`
-  writeFileSync(path, `#!/bin/sh\nXDG_CONFIG_HOME=${home} exec ${command} >${home}/console.log 2>&1\n`, { mode: 0o755 })
+  const command = `setpriv --pdeathsig KILL ${findMiniBrowser()} "$@"`
+  writeFileSync(path, `#!/bin/sh\nHOME=${home} XDG_CONFIG_HOME=${home} exec ${command}\n`, { mode: 0o755 })
   return path
 }
 
