@@ -232,7 +232,7 @@ export interface SessionActions {
   renameBranch(id: number, name: string): void
   /** Deletes a branch and reattaches its children to its parent. The only remaining branch cannot be deleted. */
   deleteBranch(id: number): void
-  /** Shows a notice. If no run is open, the text becomes the session's `error` instead. */
+  /** Shows a notice. If neither a run nor a page is open, the text also becomes the session's `error`. */
   showNotice(
     notice: LocalizedText,
     actions?: { readonly retry?: () => void; readonly fallbacks?: readonly Fallback[] },

@@ -115,6 +115,11 @@ interface PatternSource {
   readonly story?: string
 }
 
+/** True if the screen shows something that must stay until another run has opened. */
+function hasPage({ run, status }: SessionState): boolean {
+  return run !== null || status === 'start' || status === 'lesson'
+}
+
 /** Loads and shows runs. A request is abandoned if another one follows, or if it is cancelled, while its code loads. */
 function createOpener({ get, set, bridge, branches, load }: ActionContext) {
   let latestOpenId = 0
@@ -129,7 +134,7 @@ function createOpener({ get, set, bridge, branches, load }: ActionContext) {
   async function open(id: string, choose: ChooseRun, source: PatternSource = {}): Promise<readonly RunProblem[]> {
     latestOpenId += 1
     const openId = latestOpenId
-    set(get().run ? { pendingPatternId: id } : { pendingPatternId: id, status: 'loading' })
+    set(hasPage(get()) ? { pendingPatternId: id } : { pendingPatternId: id, status: 'loading' })
     // The worker starts and loads the pattern in the meantime.
     bridge.preload([id])
     // Undefined means that loading failed and can be retried. Null means that there is no such pattern.
@@ -427,7 +432,9 @@ function createOtherActions({
     // A notice also clears the toast, which referred to an earlier action.
     showNotice: (text, { retry = null, fallbacks = [] } = {}) =>
       set({
-        ...(get().run ? { notice: text, isEditorNotice: false } : { status: 'failed', error: text }),
+        notice: text,
+        isEditorNotice: false,
+        ...(!hasPage(get()) && { status: 'failed', error: text }),
         retry,
         fallbacks,
         toast: null,

@@ -205,7 +205,7 @@ describe('the start page', () => {
     tab.browser.navigate('#/toy?seed=x')
     await tab.router.handleNavigation()
     await tab.flush()
-    expect(tab.state()).toMatchObject({ status: 'failed', error: { en: expect.stringContaining('seed') } })
+    expect(tab.state()).toMatchObject({ status: 'start', notice: { en: expect.stringContaining('seed') } })
     expect(tab.browser.hash()).toBe('#/toy?seed=x')
   })
 })

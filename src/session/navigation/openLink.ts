@@ -1,4 +1,4 @@
-// Opens a link to a run, a walkthrough or a pattern. If the link is invalid, the current run stays open, and the user
+// Opens a link to a run, a walkthrough or a pattern. If the link is invalid, the current run or page stays, and the user
 // is shown the reason and some alternatives (fallbacks).
 import { loadPattern, PATTERN_NOT_LOADED } from '../../patterns/loadPattern.ts'
 import { type LinkReadResult, readLink } from '../../runs/links/link.ts'
@@ -31,7 +31,8 @@ export async function openLink(
   const link = await readLink(text, load)
   if (!isStillWanted()) return true
   if (link.ok) return openValidLink(session, link, options)
-  const retry = () => void openLink(useSession, text, { load, options, fallbacks, isStillWanted })
+  // By then the open run has taken its address back, so `isStillWanted` would abandon the link.
+  const retry = () => void openLink(useSession, text, { load, options, fallbacks })
   session.showNotice(link.why, {
     ...(link.why === PATTERN_NOT_LOADED && { retry }),
     fallbacks: [...fallbacksFor(session, link), ...(session.run ? [] : fallbacks)].slice(0, MAX_FALLBACKS),

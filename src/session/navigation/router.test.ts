@@ -124,6 +124,40 @@ describe('on page load', () => {
     expect(state().toast?.en).toContain('“requestRate 1000”')
   })
 
+  test.each([
+    ['#/', 'start'],
+    ['#/lesson/retry', 'lesson'],
+  ])('keeps the page %s when a link or a run is refused, and shows a notice', async (hash, status) => {
+    const { router, state, browser } = openTab(hash)
+    await router.openInitial()
+    browser.navigate('#/toy?requestRate=1000')
+    await router.handleNavigation()
+    expect(state()).toMatchObject({ status, error: null, notice: { en: expect.stringContaining('“requestRate”') } })
+
+    const opening = state().open({ ...defaultRun(toyPattern), seed: -1 })
+    expect(state().status).toBe(status)
+    await opening
+    expect(state()).toMatchObject({ status, error: null, notice: { en: expect.stringContaining('seed') } })
+  })
+
+  test('retries a link whose pattern did not load, after the open run has taken its address back', async () => {
+    let reachable = true
+    const { router, state, browser, flush } = openTab('#/toy?seed=4', null, async () => {
+      if (!reachable) throw new Error('offline')
+      return toyPattern
+    })
+    await router.openInitial()
+    await flush()
+    reachable = false
+    browser.navigate('#/toy?seed=9')
+    await router.handleNavigation()
+    expect(browser.hash()).toContain('seed=4')
+
+    reachable = true
+    state().retry?.()
+    await expect.poll(() => state().run).toMatchObject({ seed: 9 })
+  })
+
   test('offers the pattern as a fallback when the rest of the link is unreadable', async () => {
     const { router, state } = openTab('#/toy?z=!!!')
     await router.openInitial()

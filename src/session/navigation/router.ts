@@ -85,7 +85,7 @@ export function isDesignerHash(hash: string): boolean {
 }
 
 /** True for a page that shows no run: the start page, what is shown in its place, and the lessons. */
-function isPageHash(hash: string): boolean {
+export function isPageHash(hash: string): boolean {
   if (readLessonLink(hash) || hash === LESSONS_LINK || hash === STATEMENT_LINK || isDesignerHash(hash)) return true
   if (
     hash === MARKING_LINK ||
@@ -306,6 +306,8 @@ export function startRouter(): void {
     if (document.visibilityState === 'hidden') router.save()
   })
   addEventListener('beforeunload', () => {
+    // Several fields only apply their text when they lose the focus.
+    if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur()
     clearTimeout(timer)
     router.save()
     if (!isEmbedded) rememberEntry()

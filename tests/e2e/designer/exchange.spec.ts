@@ -44,6 +44,12 @@ test('a dropped Compose file is previewed, and its guesses stay marked until the
   await expect(page.getByRole('combobox', { name: 'Kind of pdf' })).toBeVisible()
   await expect(page.getByRole('combobox', { name: 'Kind of stock' })).toHaveValue('database')
   await expect(keep).toBeChecked()
+  // A selection that ends on the backdrop leaves the dialog open.
+  await source.hover()
+  await page.mouse.down()
+  await page.mouse.move(5, 5)
+  await page.mouse.up()
+  await expect(source).toHaveValue(/pdf:$/)
   await button(page, 'Open the design').click()
 
   await page.getByRole('group', { name: /^shop\W+2/ }).click()
@@ -84,7 +90,8 @@ test('text is imported by pasting it, by choosing a file, and from the Open dial
   await dialog.getByLabel(labels.open.choose).setInputFiles({ name: 'README.md', mimeType: 'text/markdown', buffer })
   await dialog.getByRole('combobox', { name: 'Flowchart' }).selectOption({ index: 1 })
   await expect(dialog.getByRole('list', { name: 'Components' })).toContainText('Café')
-  await page.keyboard.press('Escape')
+  await page.mouse.click(5, 5)
+  await expect(dialog).toHaveCount(0)
 
   await button(page, labels.topBar.open).click()
   await dialog.getByRole('textbox', { name: labels.open.link }).fill('graph LR; Buyer --> Till')

@@ -55,11 +55,11 @@ test('a template is saved once it is edited, and stays one design through a relo
   await audit(page, 'the designer’s home')
   await page.keyboard.press('Enter')
   await expect(savedCards(page)).toHaveCount(2)
-  // The neighbour takes the place of a deleted card, and gets the second click of a double click.
+  // The neighbour takes the place of a deleted card, and gets the next clicks.
   await savedCards(page)
     .getByRole('button', { name: /^Delete/ })
     .first()
-    .dblclick({ delay: 50 })
+    .click({ clickCount: 3, delay: 50 })
   await expect(savedCards(page)).toHaveCount(1)
   await expect(page.getByRole('button', { name: 'Undo' })).toBeFocused()
   await page.keyboard.press('Enter')
@@ -67,6 +67,13 @@ test('a template is saved once it is edited, and stays one design through a relo
   await openSaved(page)
   await expect(box(page, 'Cache')).toBeVisible()
   await expect(box(page, 'Gateway')).toHaveCount(0)
+
+  const name = page.getByRole('textbox', { name: 'Name', exact: true })
+  await name.fill('Still typing')
+  await page.reload()
+  await expect(name).toHaveValue('Still typing')
+  await goHome(page)
+  await expect(savedCards(page)).toContainText(['Still typing'])
 })
 
 test('an interview template opens with its note, which outlasts an edit and a reload @exhaustive', async ({ page }) => {

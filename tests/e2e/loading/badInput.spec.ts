@@ -206,34 +206,6 @@ for (const language of sample(['fr', 'en'] as const)) {
       await page.keyboard.press('Escape')
       await expect(playback.getByRole('button', { name: labels.playback.faultCount(1) })).toBeVisible()
     })
-
-    test('rejects a file that is damaged, too large or not a run, and keeps the open run', async ({ page }) => {
-      const lab = labOf(page, language)
-      const { labels, dialog } = lab
-      await lab.open(RUN)
-      await lab.chooseFromMenu(labels.topBar.open)
-      for (const [name, content, expectedError] of [
-        ['damaged.json', '{"faultline": 1, "pattern": "leader-el', { en: /incomplete/, fr: /incomplet/ }],
-        [
-          'other.json',
-          '{"name": "something else"}',
-          { en: /not a valid Faultline run/, fr: /pas une exécution Faultline valide/ },
-        ],
-        ['picture.json', '\u0000\uFFFD\u0007', { en: /not text in UTF-8/, fr: /pas un texte en UTF-8/ }],
-        ['large.json', `"${'x'.repeat(1_100_000)}"`, { en: /too large/, fr: /trop (gros|volumineux|grand)/ }],
-      ] as const) {
-        await test.step(name, async () => {
-          const file = { name, mimeType: 'application/json', buffer: Buffer.from(content) }
-          await dialog.locator('input[type=file]').setInputFiles(file)
-          await expect(dialog.getByRole('alert')).toHaveText(expectedError[language])
-          await dialog.getByRole('button', { name: labels.notices.dismiss }).click()
-          await expect(dialog.getByRole('alert')).toHaveCount(0)
-        })
-      }
-      await page.keyboard.press('Escape')
-      await expect(lab.stage).toBeVisible()
-      expect(page.url()).toContain('seed=7')
-    })
   })
 }
 

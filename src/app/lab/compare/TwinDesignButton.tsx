@@ -6,7 +6,7 @@ import { readRunFile } from '../../../runs/files/readRunFile.ts'
 import { useSession } from '../../../session/store.ts'
 import { MAX_FILE_BYTES } from '../../ui/browser/fileLimit.ts'
 import { FileButton } from '../../ui/components/FileButton.tsx'
-import { useTexts } from '../../ui/i18n/messages.ts'
+import { toLocalizedText, useTexts } from '../../ui/i18n/messages.ts'
 
 const texts = {
   en: { choose: 'Open a design…' },
@@ -31,7 +31,9 @@ export function TwinDesignButton() {
 async function compareWithFile(file: File): Promise<void> {
   const { compare, showNotice } = useSession.getState()
   if (file.size > MAX_FILE_BYTES) return showNotice(fileTooLarge)
-  const decoded = decodeText(new Uint8Array(await file.arrayBuffer()))
+  const bytes = await file.arrayBuffer().catch(() => null)
+  if (!bytes) return showNotice(toLocalizedText((m) => m.open.unreadable))
+  const decoded = decodeText(new Uint8Array(bytes))
   const result = 'why' in decoded ? decoded : await readRunFile(decoded.text)
   if ('why' in result) return showNotice(result.why)
   const { design } = result.run

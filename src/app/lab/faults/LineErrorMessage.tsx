@@ -1,5 +1,6 @@
 // Explains why a line was rejected. It underlines the offending part, gives the reason and offers corrections.
 
+import { useReveal } from '../../ui/browser/useReveal.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import css from './Faults.module.css'
@@ -8,8 +9,8 @@ import { faultTexts } from './texts.ts'
 
 interface Props {
   /**
-   * The DOM id by which an input field refers to this error. If it is set, screen readers announce the error
-   * immediately. Errors in a list have no id and are not announced.
+   * The DOM id by which an input field refers to this error. If it is set, the error is announced and scrolled into
+   * view. Errors in a list have no id.
    */
   readonly id?: string
   readonly error: Omit<LineError, 'line'>
@@ -20,8 +21,9 @@ export function LineErrorMessage({ id, error, onUseSuggestion }: Props) {
   const texts = useTexts(faultTexts)
   const text = useText()
   const { text: source, why, column, length = 0, suggestions = [] } = error
+  const message = useReveal<HTMLDivElement>(id !== undefined && error)
   return (
-    <div id={id} className={css.error} role={id === undefined ? undefined : 'alert'}>
+    <div ref={message} id={id} className={css.error} role={id === undefined ? undefined : 'alert'}>
       {column !== undefined && length > 0 && (
         <code translate="no" className={css.excerpt}>
           {source.slice(0, column)}

@@ -5,6 +5,7 @@ import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { usePreferences } from '../../../session/persistence/preferences.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
+import { useReveal } from '../../ui/browser/useReveal.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useTexts } from '../../ui/i18n/messages.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
@@ -27,6 +28,7 @@ export function ScriptEditor({ run, pattern, initialScript }: Props) {
   const texts = useTexts(faultTexts)
   const [script, setScript] = useState(initialScript)
   const [result, setResult] = useState<(ValidatedScript & { readonly removed: number }) | null>(null)
+  const firstError = useReveal<HTMLLIElement>(result)
 
   const apply = (text: string) => {
     const validated = validateScript(text, run, pattern, lang)
@@ -66,8 +68,8 @@ export function ScriptEditor({ run, pattern, initialScript }: Props) {
       </div>
       {result && result.errors.length > 0 && (
         <ol className={css.errors}>
-          {result.errors.slice(0, MAX_ERRORS_SHOWN).map((error) => (
-            <li key={error.line}>
+          {result.errors.slice(0, MAX_ERRORS_SHOWN).map((error, index) => (
+            <li key={error.line} ref={index === 0 ? firstError : undefined}>
               <b>{texts.line(error.line + 1)}</b>
               <LineErrorMessage error={error} onUseSuggestion={(suggestion) => replaceLine(error, suggestion)} />
             </li>

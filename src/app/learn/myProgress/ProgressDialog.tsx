@@ -5,6 +5,7 @@ import { writeProgressFile } from '../../../runs/progress/progressFile.ts'
 import { PRACTICE_LINK } from '../../../session/navigation/router.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { saveFile } from '../../ui/browser/saveFile.ts'
+import { useReveal } from '../../ui/browser/useReveal.ts'
 import controls from '../../ui/components/controls.module.css'
 import { FileButton } from '../../ui/components/FileButton.tsx'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
@@ -54,11 +55,6 @@ export function ProgressDialog() {
   )
 }
 
-/** A long list of topics would leave a new message out of sight. */
-function reveal(message: HTMLElement | null): void {
-  message?.scrollIntoView({ block: 'nearest' })
-}
-
 function forgetImport(): void {
   useImportOutcome.setState(null, true)
 }
@@ -66,6 +62,7 @@ function forgetImport(): void {
 function EraseButton({ isDisabled }: { readonly isDisabled: boolean }) {
   const texts = useTexts(progressDialogTexts)
   const [isConfirming, setConfirming] = useState(false)
+  const confirmation = useReveal<HTMLDivElement>(isConfirming)
   const erase = () => {
     eraseProgress()
     forgetImport()
@@ -82,7 +79,7 @@ function EraseButton({ isDisabled }: { readonly isDisabled: boolean }) {
         {isConfirming ? texts.cancel : texts.erase}
       </button>
       {isConfirming && (
-        <div ref={reveal} className={css.confirmation}>
+        <div ref={confirmation} className={css.confirmation}>
           <p role="alert">{texts.eraseWarning}</p>
           <button type="button" className={`${controls.button} ${css.danger}`} onClick={erase}>
             {texts.confirmErase}
@@ -97,15 +94,16 @@ function ImportOutcome() {
   const text = useText()
   const texts = useTexts(progressDialogTexts)
   const outcome = useImportOutcome()
+  const message = useReveal<HTMLParagraphElement>(outcome)
   if (!outcome) return null
   if ('why' in outcome)
     return (
-      <p ref={reveal} role="alert" className={controls.error}>
+      <p ref={message} role="alert" className={controls.error}>
         {`${text(outcome.why)} ${texts.unchanged}`}
       </p>
     )
   return (
-    <p ref={reveal} role="alert" className={css.imported}>
+    <p ref={message} role="alert" className={css.imported}>
       {outcome.hasNews ? texts.imported : texts.noNews}
     </p>
   )

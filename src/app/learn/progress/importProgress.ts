@@ -15,10 +15,10 @@ type ImportOutcome = { readonly hasNews: boolean } | { readonly why: LocalizedTe
 export const useImportOutcome = create<ImportOutcome | null>()(() => null)
 
 export async function importProgress(file: Blob): Promise<void> {
-  useImportOutcome.setState(await mergeFile(file), true)
+  useImportOutcome.setState(await mergeProgressFile(file), true)
 }
 
-async function mergeFile(file: Blob): Promise<ImportOutcome> {
+export async function mergeProgressFile(file: Blob): Promise<ImportOutcome> {
   if (file.size > MAX_FILE_BYTES) return { why: tooLarge }
   const bytes = await file.arrayBuffer().catch(() => null)
   if (!bytes) return { why: toLocalizedText((m) => m.open.unreadable) }

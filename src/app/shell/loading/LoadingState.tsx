@@ -17,7 +17,7 @@ export function LoadingState({ embedded = false }: Props) {
   const m = useMessages()
   const text = useText()
   const { status, retry, fallbacks } = useSession()
-  const error = useSession((session) => session.error ?? session.notice)
+  const error = useSession((session) => session.error)
   if (status !== 'failed')
     return (
       <main id="stage" className={css.container} data-full-page={embedded} aria-busy="true">

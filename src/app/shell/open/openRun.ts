@@ -1,17 +1,19 @@
 // Opens a link, a run file, a course plan, a progress file, a saved marking or a fault script supplied by the user.
-// Invalid input shows an error and leaves the open run unchanged.
+// Invalid input shows an error and leaves the open run or page unchanged.
 
+import { unknownPattern } from '../../../patterns/loadPattern.ts'
 import { decodeText } from '../../../runs/files/decodeText.ts'
 import { scriptReaderNotLoaded } from '../../../runs/files/fileErrorTexts.ts'
 import { isMarkingFile } from '../../../runs/files/isMarkingFile.ts'
 import { isRunFile, readRunFile } from '../../../runs/files/readRunFile.ts'
-import { readLessonLink, writeLessonLink } from '../../../runs/links/lessonLink.ts'
+import { findLessonId, readLessonLink, writeLessonLink } from '../../../runs/links/lessonLink.ts'
 import { isPlanFile, isPlanLink } from '../../../runs/plans/isPlan.ts'
 import { isProgressFile } from '../../../runs/progress/isProgressFile.ts'
 import { describeDropped } from '../../../runs/reading/lateInterventions.ts'
 import { openLink as openLinkInSession } from '../../../session/navigation/openLink.ts'
 import { useSession } from '../../../session/store.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { LESSON_IDS } from '../../learn/lesson/lessonList.ts'
 import { openClassFile } from '../../teach/marking/openClassFile.ts'
 import { MAX_FILE_BYTES } from '../../ui/browser/fileLimit.ts'
 import { toLocalizedText } from '../../ui/i18n/messages.ts'
@@ -23,6 +25,7 @@ export async function openLink(text: string): Promise<boolean> {
   if (isPlanLink(text)) return openPlan('openPlanLink', text)
   const lesson = readLessonLink(text.slice(text.indexOf('#/')))
   if (lesson) {
+    if (!LESSON_IDS.includes(findLessonId(lesson.id) ?? lesson.id)) return showError(unknownPattern(lesson.id))
     location.hash = writeLessonLink(lesson)
     return true
   }
@@ -67,11 +70,14 @@ async function openPlan(opener: 'openPlanFile' | 'openPlanLink' | 'refuseLargePl
   return plans?.[opener](text) ?? false
 }
 
-/** Returns false, because the progress dialog opens to show the outcome. */
+/** Returns false, because the progress dialog opens to show what was merged. */
 async function openProgress(file: File): Promise<false> {
   const importer = await loadOrNotify(import('../../learn/progress/importProgress.ts'))
   if (!importer) return false
-  await importer.importProgress(file)
+  const outcome = await importer.mergeProgressFile(file)
+  if ('why' in outcome) return showError(outcome.why)
+  importer.useImportOutcome.setState(outcome, true)
+  useSession.getState().dismissNotices()
   openDialog('progress')
   return false
 }

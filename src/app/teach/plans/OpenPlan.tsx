@@ -8,7 +8,7 @@ import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { toLocalizedText, useMessages } from '../../ui/i18n/messages.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
-import { PlanProblem, usePlanProblem } from './PlanProblem.tsx'
+import { PlanProblem } from './PlanProblem.tsx'
 import { PLAN_NOT_KEPT } from './texts.ts'
 
 const PlanDialog = lazyComponent(async () => (await import('./PlanDialog.tsx')).PlanDialog)
@@ -22,11 +22,9 @@ interface Props {
 
 export function OpenPlan({ hash, replaceHash }: Props) {
   const myPlans = useMyPlans(({ plans }) => plans)
-  const problem = usePlanProblem()
   const id = planIdFromHash(hash)
   const plan = usePlan(id)
   const close = () => replaceHash(START_HASH)
-  if (problem) return <PlanProblem why={problem} onClose={() => usePlanProblem.setState(null, true)} />
   if (isPlanLink(hash)) return <ReceivedPlan key={hash} link={hash} onClose={close} />
   if (id === undefined) return null
   if (plan === 'loading') return <PlanLoading onClose={close} />

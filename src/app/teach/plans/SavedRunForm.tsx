@@ -5,6 +5,7 @@ import { type PartResult, partFromFile, partFromLink } from '../../../runs/plans
 import { browser } from '../../../session/navigation/browser.ts'
 import { parseSummary } from '../../../session/persistence/savedSession.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { useReveal } from '../../ui/browser/useReveal.ts'
 import controls from '../../ui/components/controls.module.css'
 import { FileButton } from '../../ui/components/FileButton.tsx'
 import { LinkInput } from '../../ui/components/LinkInput.tsx'
@@ -17,6 +18,7 @@ export function SavedRunForm({ onAdd }: { onAdd(part: PlanPart): void }) {
   const texts = useTexts(planTexts)
   const [link, setLink] = useState('')
   const [problem, setProblem] = useState<LocalizedText | null>(null)
+  const message = useReveal<HTMLParagraphElement>(problem)
   const lastRun = parseSummary(browser.readLast())
   const add = async (reading: Promise<PartResult>) => {
     const result = await reading.catch(() => ({ why: toLocalizedText((m) => m.open.unreadable) }))
@@ -47,7 +49,7 @@ export function SavedRunForm({ onAdd }: { onAdd(part: PlanPart): void }) {
         <FileButton label={texts.runFile} onChoose={(file) => void add(partFromFile(file))} />
       </div>
       {problem && (
-        <p role="alert" className={controls.error}>
+        <p ref={message} role="alert" className={controls.error}>
           {text(problem)}
         </p>
       )}

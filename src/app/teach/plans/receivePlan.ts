@@ -8,7 +8,6 @@ import { BUILT_INS } from '../../learn/course/builtIns.ts'
 import { planLink } from '../../learn/course/navigation.ts'
 import { keepReceivedPlan } from '../../learn/course/planStore.ts'
 import { closeDialog } from '../../ui/state/uiStore.ts'
-import { usePlanProblem } from './PlanProblem.tsx'
 
 /** Returns true if the plan was opened. */
 export async function openPlanFile(text: string): Promise<boolean> {
@@ -27,7 +26,6 @@ function openPlan(result: PlanResult): boolean {
   if ('plan' in result) {
     closeDialog()
     location.hash = planLink(keepReceivedPlan(result.plan))
-  } else if (useSession.getState().status === 'start') usePlanProblem.setState(result.why, true)
-  else useSession.getState().showNotice(result.why)
+  } else useSession.getState().showNotice(result.why)
   return 'plan' in result
 }

@@ -21,6 +21,7 @@ interface Props {
 export function Dialog({ title, width = 'medium', header, showsStage = false, children, onClose }: Props) {
   const m = useMessages()
   const dialog = useRef<HTMLDialogElement>(null)
+  const isPressedInside = useRef(false)
   const headingId = useId()
 
   useLayoutEffect(() => {
@@ -50,9 +51,13 @@ export function Dialog({ title, width = 'medium', header, showsStage = false, ch
     event.preventDefault()
     onClose()
   }
-  // The content fills the dialog, so only a click on the backdrop has the dialog element itself as its target.
+  // The content fills the dialog, so the dialog element itself stands for the backdrop. It also gets the click that ends a
+  // drag from the content to the backdrop, as when text is selected.
+  const rememberPress = (event: MouseEvent) => {
+    isPressedInside.current = event.target !== dialog.current
+  }
   const closeOnBackdropClick = (event: MouseEvent) => {
-    if (event.target === dialog.current) close()
+    if (event.target === dialog.current && !isPressedInside.current) close()
   }
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: Escape already closes a native dialog
@@ -65,6 +70,7 @@ export function Dialog({ title, width = 'medium', header, showsStage = false, ch
       aria-labelledby={headingId}
       onClose={handleClose}
       onCancel={handleCancel}
+      onPointerDownCapture={rememberPress}
       onClick={closeOnBackdropClick}
     >
       <div className={css.content}>
@@ -77,7 +83,7 @@ export function Dialog({ title, width = 'medium', header, showsStage = false, ch
         </header>
         <div className={css.body}>
           {/* A modal dialog makes the rest of the page inert, so notices are also rendered inside it. */}
-          <Notices />
+          <Notices isInDialog />
           {children}
         </div>
       </div>

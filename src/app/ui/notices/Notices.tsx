@@ -1,12 +1,14 @@
-// Notices about the open run: errors, limits reached, a restarted worker, or a run from another engine version.
+// Notices about the open run or page: errors, limits reached, a restarted worker, or a run from another engine version.
 // Dismissing a notice never affects the run. Toasts disappear on their own, or at the next click.
 
 import { type ReactNode, useEffect, useState } from 'react'
 import type { SettingsWarning } from '../../../pattern-api/parameter.ts'
+import type { Fallback } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
 import type { LimitReached } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { Icon, type IconName } from '../../../view/icons.tsx'
+import { useReveal } from '../browser/useReveal.ts'
 import controls from '../components/controls.module.css'
 import { IconButton } from '../components/IconButton.tsx'
 import { TextWithCode } from '../components/TextWithCode.tsx'
@@ -15,6 +17,7 @@ import { useNodeNames } from '../i18n/useNodeNames.ts'
 import { requestUpdate, useOfflineCopy } from '../offline/offlineCopy.ts'
 import { offlineTexts } from '../offline/texts.ts'
 import { useScreenHas } from '../state/screenMode.ts'
+import { closeDialog } from '../state/uiStore.ts'
 import { useCatalogue } from '../state/useCatalogue.ts'
 import { useIsEditorVisible } from '../state/useIsEditorVisible.ts'
 import { describeLimit } from './describeLimit.ts'
@@ -22,7 +25,7 @@ import css from './Notices.module.css'
 import { useProgramError } from './useProgramError.ts'
 import { useUnexpectedWarnings } from './useSettingsWarnings.ts'
 
-export function Notices() {
+export function Notices({ isInDialog = false }: { readonly isInDialog?: boolean }) {
   const m = useMessages()
   const text = useText()
   const { notice, toast, workerRestarted, otherEngine, limit, status, error, run, retry, fallbacks } = useSession()
@@ -35,16 +38,15 @@ export function Notices() {
   const { dismissNotices } = useSession.getState()
   // A dismissal applies to one limit or one run, compared by identity, so the notice reappears for the next one.
   const [dismissed, setDismissed] = useState<{ readonly limit?: LimitReached; readonly engineNoticeRun?: unknown }>({})
+  const section = useReveal<HTMLElement>(isInDialog && notice)
   return (
-    <section className={css.notices} aria-label={m.notices.label}>
+    <section ref={section} className={css.notices} aria-label={m.notices.label}>
       {toast && <Toast message={toast} />}
       {notice && showsNotice && (
         <Notice icon="warning" onDismiss={dismissNotices}>
           <span>{text(notice)}</span> <RetryButton retry={retry} />
-          {fallbacks.map(({ title, open }) => (
-            <button key={title.en} type="button" className={`${controls.link} ${css.fallback}`} onClick={open}>
-              {text(title)}
-            </button>
+          {fallbacks.map((fallback) => (
+            <FallbackButton key={fallback.title.en} {...fallback} />
           ))}
         </Notice>
       )}
@@ -53,7 +55,7 @@ export function Notices() {
           <span>{text(error)}</span> <RetryButton retry={retry} />
         </Notice>
       )}
-      {run && <LoadingNotice />}
+      <LoadingNotice />
       {workerRestarted && (
         <Notice icon="info" onDismiss={dismissNotices}>
           {m.notices.restarted}
@@ -132,7 +134,20 @@ export function RetryButton({ retry }: { readonly retry: (() => void) | null }) 
   )
 }
 
-/** Names the pattern that is loading, while the previous run is still on screen. */
+function FallbackButton({ title, open }: Fallback) {
+  const text = useText()
+  const choose = () => {
+    closeDialog()
+    open()
+  }
+  return (
+    <button type="button" className={`${controls.link} ${css.fallback}`} onClick={choose}>
+      {text(title)}
+    </button>
+  )
+}
+
+/** Names the pattern that is loading, while the previous run or page is still on screen. */
 function LoadingNotice() {
   const { page } = useMessages()
   const text = useText()
