@@ -98,7 +98,9 @@ async function start(): Promise<BrowserSession> {
 
 /** Extracts the errors of pages and workers from Firefox's output, skipping Firefox's own internal errors. */
 function findErrors(lines: readonly string[]): string[] {
-  return lines.filter((line) => /^(console\.(error|warn|assert): (?!\w+:)|JavaScript \w+: http)/.test(line))
+  const errors = lines.filter((line) => /^(console\.(error|warn|assert): (?!\w+:)|JavaScript \w+: http)/.test(line))
+  // Firefox says this of a script that is still running when a test leaves its page.
+  return errors.filter((line) => !line.includes('Script terminated by timeout'))
 }
 
 type Call = (name: string, body: object) => Promise<unknown>

@@ -20,7 +20,7 @@ async function markClass(page: Page, address: string): Promise<void> {
   const answers = csvFormatRows([
     ['Name', 'Link'],
     ['Zoé Martin', attempt('partition+n1,n2+%7C+n3,n4,n5+at+1234ms')],
-    ['Sam Okafor', attempt('crash+n1+at+2s')],
+    ['Sam Okafor', attempt('partition+n1,n2+%7C+n3,n4,n5+at+3990ms')],
   ])
   await page.navigate(`${address}#/marking`)
   await page.find('button', exactly('Choose a file'))
@@ -30,7 +30,7 @@ async function markClass(page: Page, address: string): Promise<void> {
   await page.find('row', /^Sam Okafor.*0\s\/\s1/)
   await page.click('button', exactly('Download the results'))
   const results = csvParse((await page.readDownload(/\.csv$/)).replace(/^\uFEFF/, ''))
-  expect(results).toMatchObject([
+  expect([...results]).toMatchObject([
     { Name: 'Zoé Martin', Points: '1' },
     { Name: 'Sam Okafor', Points: '0' },
   ])
@@ -42,10 +42,11 @@ async function importAndRun(page: Page, address: string): Promise<void> {
   await page.click('button', exactly('Import'))
   await page.fill(exactly(texts.source), 'flowchart LR\n  Visitors --> Desk --> Cache --> Books[(Books)]')
   await page.click('button', exactly(texts.open))
+  await page.find('group', /^Books/)
   await page.click('tab', exactly('Run'))
-  await page.find('timer', /^[1-9]/)
   await page.find('button', /^Books, /)
-  await page.find('heading', exactly('Working'))
+  await page.find('listitem', /^[1-9]\d*\ssucceeded$/)
+  await page.find('listitem', /^0\sfailed$/)
 }
 
 export const JOURNEYS = {

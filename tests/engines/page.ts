@@ -7,7 +7,9 @@ import type { BrowserSession } from './driver.ts'
 const SELECTORS = {
   button: 'button, summary, [role=button]',
   checkbox: 'input[type=checkbox]',
+  group: '[role=group]',
   heading: 'h1, h2, h3',
+  listitem: 'li',
   menuitem: '[role=menuitem]',
   radio: 'input[type=radio]',
   row: 'tr',
@@ -23,7 +25,7 @@ type Role = keyof typeof SELECTORS
 interface FoundElement {
   readonly text: string
   readonly isChecked: boolean
-  /** The centre of the element, or of its label if it has one, in px. */
+  /** Where to click the element, or its label if it has one, in px. */
   readonly x: number
   readonly y: number
 }
@@ -122,7 +124,9 @@ function findElement(selector: string, name: string): FoundElement | null {
     element.scrollIntoView({ block: 'nearest', inline: 'nearest' })
     const { x, y, width, height } = (label ?? element).getBoundingClientRect()
     const isChecked = element.matches(':checked')
-    if (width > 0) return { text: element.textContent?.trim() ?? '', isChecked, x: x + width / 2, y: y + height / 2 }
+    // An editor's text can be taller than its pane.
+    const depth = element.isContentEditable ? 10 : height / 2
+    if (width > 0) return { text: element.textContent?.trim() ?? '', isChecked, x: x + width / 2, y: y + depth }
   }
   return null
 }
