@@ -60,7 +60,6 @@ test('quick clicks press nothing that has taken a button’s place, but Pause fo
   const bank = (name: string) => lab.pictureParts.getByRole('button', { name: new RegExp(`^Bank ${name}, `) })
   const threeClicks = { clickCount: 3, delay: 50 }
   await bank('A').press('c')
-  await lab.pause()
   await lab.playback.getByRole('button', { name: lab.labels.playback.play }).dblclick({ delay: 50 })
   await expect(lab.drawing).toHaveAttribute('data-playing', 'false')
 
