@@ -14,9 +14,12 @@ test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
 const button = (scope: Page | Locator, name: string | RegExp) => scope.getByRole('button', { name, exact: true })
 
+const chooseFile = (page: Page, buffer: Buffer) =>
+  page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer })
+
 async function openFile(page: Page, buffer: Buffer): Promise<void> {
   await button(page, labOf(page).labels.topBar.open).click()
-  await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer })
+  await chooseFile(page, buffer)
 }
 
 test('a plan is assembled, reordered, kept, and shared as a link and as a file', async ({ page, visitor }) => {
@@ -90,7 +93,7 @@ test('a plan is assembled, reordered, kept, and shared as a link and as a file',
   const file = readFileSync(await download.path(), 'utf8')
   await openFile(visitor, Buffer.from(file.replace(/\P{ASCII}/gu, '?').replace('Warm-up', 'Résumé'), 'latin1'))
   await expect(visitor.getByRole('alert')).toContainText('not text in UTF-8')
-  await openFile(visitor, Buffer.from(file.replace('Warm-up', 'Résumé')))
+  await chooseFile(visitor, Buffer.from(file.replace('Warm-up', 'Résumé')))
   await expect(received.getByRole('listitem').getByRole('link').first()).toHaveText(/^Résumé/)
   await visitor.keyboard.press('Escape')
   await openFile(visitor, Buffer.from(file.replace('half-done', 'half-baked')))
