@@ -190,8 +190,8 @@ export const secondCache: LocalizedText = {
   fr: 'Une lecture ne passe que par un cache, et cet appelant en a déjà un. Si celui-ci contient ses propres données, comme des sessions, choisissez le type « base de données ».',
 }
 export const secondOrigin: LocalizedText = {
-  en: 'A caller reads only one component through each cache, so it does not read this one through it. To cache it too, draw a separate cache in front of it.',
-  fr: 'Un appelant ne lit qu’un composant via chaque cache : celui-ci n’est donc pas lu via ce cache. Pour le mettre aussi en cache, dessinez un cache distinct devant lui.',
+  en: 'A cache stands in front of only one of its caller’s targets, and this cache already has one. To cache this target too, draw a separate cache in front of it.',
+  fr: 'Un cache ne se place que devant une seule cible de son appelant, et ce cache en a déjà une. Pour mettre aussi cette cible en cache, dessinez un cache distinct devant elle.',
 }
 export const originNotCalled: LocalizedText = {
   en: 'The caller cannot call the component that this cache points to.',
