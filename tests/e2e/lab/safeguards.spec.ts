@@ -75,6 +75,7 @@ test('quick clicks press nothing that has taken a button’s place, but Pause fo
     await page.mouse.up({ clickCount })
     await expect(lab.decisionLog).toBeChecked()
   }
+  await lab.decisionLog.evaluate((element) => element.removeAttribute('style'))
 
   for (const name of ['A', 'B', 'C']) await bank(name).press('c')
   await lab.changes.getByRole('listitem').first().getByRole('button').last().click(threeClicks)
