@@ -31,6 +31,9 @@ function userOf(page: Page, language: Language) {
     ...lab,
     language,
     async runCommand(title: string): Promise<void> {
+      // On a phone, an exercise opens in a sheet.
+      if (await lab.dialog.isVisible()) await page.keyboard.press('Escape')
+      await expect(lab.dialog).toHaveCount(0)
       await page.keyboard.press('ControlOrMeta+k')
       await lab.dialog.getByRole('combobox').fill(title)
       await lab.dialog.getByRole('option', { name: title }).first().click()
@@ -207,7 +210,7 @@ const PAGES: Readonly<Record<string, readonly BadInput[]>> = {
   '#/marking': [
     ['a class in a damaged workbook', chooseClass('class.xlsx', 'PK\u0003\u0004 and no more'), /damaged|endommagé/],
     ['a damaged marking', chooseClass('marking.json', '{"faultlineMarking": 99}'), NEWER],
-    ['a dropped class with no answers', drop('class.csv', ''), /no answers|aucune réponse/],
+    ['a dropped class with no answers', drop('class.csv', ''), /no submissions|aucune réponse/],
   ],
   // The page of a link that could not be opened.
   '#/retry?seed=-1': [],
@@ -228,6 +231,7 @@ async function expectRefusal(user: User, hash: string, [, give, reason]: BadInpu
   await page.goto(`./${hash}`)
   await expect(page.getByRole('banner')).toBeVisible()
   await expect(page.locator('main[aria-busy=true]')).toHaveCount(0)
+  if (hash.includes('exercise=')) await expect(user.code).toBeVisible()
   const main = await page.getByRole('main').elementHandle()
   const title = await page.title()
 
