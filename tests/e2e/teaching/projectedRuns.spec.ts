@@ -337,7 +337,8 @@ test('every kind of practice question fits on its slide, with its fields and its
     await page.keyboard.press('PageDown')
     await expect(slide).toContainText(title.en)
     await expect(slide.getByRole('button', { name: practiceTexts.en.check })).toBeInViewport({ ratio: 0.99 })
-    for (const shown of await slide.locator('h1, p, label').all()) await expect(shown).toBeInViewport({ ratio: 0.99 })
+    for (const shown of await slide.locator('h1, p:not([hidden]), label').all())
+      await expect(shown).toBeInViewport({ ratio: 0.99 })
   }
 })
 
