@@ -134,7 +134,13 @@ export function testInBrowser(name: string, { packages, otherSystems, isInstalle
       await expect.poll(() => page.call(readDecoration, selector), WAIT_OPTIONS).toBe('underline dotted')
     })
 
-    if (isExhaustive()) test.each(Object.entries(JOURNEYS))('%s', (_, journey) => journey(page, address))
+    if (isExhaustive())
+      test.each(Object.entries(JOURNEYS))('%s', async (_, journey) => {
+        // Earlier tests have left their preferences, such as an unfolded timeline.
+        await page.navigate(`${address}favicon.svg`)
+        await page.call(() => localStorage.clear())
+        await journey(page, address)
+      })
   })
 }
 

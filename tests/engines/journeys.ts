@@ -3,6 +3,7 @@ import { csvFormatRows, csvParse } from 'd3-dsv'
 import { expect } from 'vitest'
 import { exchangeTexts } from '../../src/app/design/exchange/texts.ts'
 import { exerciseTexts } from '../../src/app/learn/exercise/texts.ts'
+import { en } from '../../src/app/ui/i18n/allTexts.ts'
 import { readAnswer } from '../exercises/answers.ts'
 import { exactly, type Page } from './page.ts'
 
@@ -42,10 +43,13 @@ async function importAndRun(page: Page, address: string): Promise<void> {
   await page.click('button', exactly('Import'))
   await page.fill(exactly(texts.source), 'flowchart LR\n  Visitors --> Desk --> Cache --> Books[(Books)]')
   await page.click('button', exactly(texts.open))
-  await page.find('group', /^Books/)
   await page.click('tab', exactly('Run'))
   await page.find('button', /^Books, /)
-  await page.find('listitem', /^[1-9]\d*\ssucceeded$/)
+  // The run only starts by itself if the Build tab had time to load.
+  const playButton = `[aria-label="${en.playback.label}"] [aria-label="${en.playback.play}"]`
+  await page.find('timer', /\d/)
+  await page.call((selector) => document.querySelector<HTMLElement>(selector)?.click(), playButton)
+  await page.find('listitem', /^[1-9][\d,]*\ssucceeded$/)
   await page.find('listitem', /^0\sfailed$/)
 }
 

@@ -7,7 +7,6 @@ import type { BrowserSession } from './driver.ts'
 const SELECTORS = {
   button: 'button, summary, [role=button]',
   checkbox: 'input[type=checkbox]',
-  group: '[role=group]',
   heading: 'h1, h2, h3',
   listitem: 'li',
   menuitem: '[role=menuitem]',
