@@ -80,8 +80,9 @@ export function createPage(session: BrowserSession) {
     call,
     find,
     click,
+    /** Clicks again if the page has moved the box, or ticked it, just before the click. */
     async check(name: RegExp): Promise<void> {
-      if (!(await find('checkbox', name)).isChecked) await click('checkbox', name)
+      while (!(await find('checkbox', name)).isChecked) await click('checkbox', name)
     },
     /** Replaces the text of a field at once, as pasting does. */
     async fill(name: RegExp, text: string): Promise<void> {
