@@ -1,5 +1,6 @@
 // A static file server. It reads all files once at startup, so no request can reach outside the folder, and an open
 // page never receives files from a later build.
+// It is our own because sirv crashed when the site was rebuilt under it.
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import { type AddressInfo, isIPv4 } from 'node:net'
 import { networkInterfaces } from 'node:os'
