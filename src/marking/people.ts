@@ -78,8 +78,10 @@ function agree(a: Identity, b: Identity): boolean {
   return !identifiersDiffer(a, b) && (a.name === '' || b.name === '' || haveSameWords(a.name, b.name))
 }
 
+/** A further column may hold a placeholder or a tutor's address, so it only counts between rows that have names. */
 function shareIdentifier(a: Identity, b: Identity): boolean {
-  return a.identifiers.some((value, column) => value !== '' && value === b.identifiers[column])
+  const counted = a.name !== '' && b.name !== '' ? a.identifiers : a.identifiers.slice(0, 1)
+  return counted.some((value, column) => value !== '' && value === b.identifiers[column])
 }
 
 /** A cell that one of the rows leaves blank is no difference. */

@@ -79,6 +79,7 @@ test.each([
   ['gives away a second address', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; b@x.test; 1; ${SECOND}`], '?? ??'],
   ['is enough without an address', [`Gil Orr; g@x.test; 1; ${FIRST}`, `Orr Gil; ; 1; ${SECOND}`], '11 11'],
   ['does not merge two names', [`Gil Orr; g@x.test; 1; ${FIRST}`, `Hal Poe; ; 1; ${SECOND}`], '?? ??'],
+  ['gives nobody the work of a row without a name', ['Ann Lee; ; n/a; ', `; b@x.test; n/a; ${FIRST}`], '00 10'],
   ['may be given only once', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; a@x.test; ; ${SECOND}`], '11 11'],
 ])('a student number %s', async (_, rows, marks) => {
   const file = csvFormatRows([['Name', 'Email', 'Student number', 'Link'], ...rows.map((row) => row.split('; '))])
@@ -98,6 +99,14 @@ test.each([
     ['4', '9:15', 'bob@x.test', 'Bob Hale', SECOND],
   ])
   expect(printMarks(await verify(file))).toBe(marks)
+})
+
+test('in a table that is not Moodle’s worksheet, any part of a status can say that it is a draft', async () => {
+  const file = csvFormatRows([
+    ['Name', 'Status', 'Link'],
+    ['Ann', 'Late - Draft', FIRST],
+  ])
+  expect(printMarks(await verify(file))).toBe('??')
 })
 
 test('rows that disagree name each other, and have no total', async () => {
@@ -131,6 +140,8 @@ test.each([
   ['Any questions or comments?', '?? 10'],
   ['Avez-vous des remarques ?', '?? 10'],
   ['Second link, with comments', '10 10'],
+  ['Défi 2 : réponse et commentaires', '10 10'],
+  ['Question 2, with comments', '10 10'],
   ['Comment obtenir deux leaders ?', '10 10'],
 ])('a solution under “%s” gives the marks %s until the teacher chooses the columns', async (heading, marks) => {
   const file = csvFormatRows([

@@ -149,13 +149,17 @@ function guessHeadings(rows: readonly Row[], hasColumnChoice: boolean): number[]
   const headingIndex = widths.indexOf(Math.max(2, ...widths))
   const row = rows[headingIndex]
   if (!row || rows.slice(headingIndex).some((other) => widthOf(other) > 1 && other.length < row.length)) return []
-  // In a list, each link follows a name in the same "cell", and the separators are those of what students wrote.
-  if (!hasColumnChoice && !rows.some(hasLinkCell) && rows.some(([first = '']) => looksLikeLink(first))) return []
+  if (!hasColumnChoice && !rows.some(hasLinkCell) && rows.some(isLineOfList)) return []
   // Require some sign that the row holds headings. Otherwise this could be a list whose first student handed in
   // nothing.
   const hasHeadingWords = row.some((cell) => containsWordForName(wordsOf(cell)) || isAnswerHeading(cell))
   const hasNoData = widthOf(row) > 2 && !row.some((cell) => looksLikeLink(cell) || /@|\d{3}/.test(cell))
   return hasColumnChoice || hasHeadingWords || hasNoData ? [headingIndex] : []
+}
+
+/** A line of a list has no separator after its link, or one that falls inside it. */
+function isLineOfList([first = '', ...others]: Row): boolean {
+  return looksLikeLink(first) && (others.length === 0 || (!first.includes('&end') && /^\S*&end/.test(others.join())))
 }
 
 /**

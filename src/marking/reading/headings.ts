@@ -149,8 +149,9 @@ export function isAnswerHeading(heading: string): boolean {
 /** Whether this is a comments column, which either the teacher or the student could have written. */
 export function isRemark(words: string): boolean {
   if (/^(?:comment|kommentar|comentario|remar[kq])\w*(?: \w+)?$/.test(words)) return true
-  // A longer heading may ask for a link with comments, or start with the French « comment ».
-  return /\b(?:comments|commentaires?|remarks|remarques?)\b/.test(words) && !/\b(?:links?|liens?|url)\b/.test(words)
+  // A longer heading may ask for an answer with comments, or start with the French « comment ».
+  const mentionsComments = /\b(?:comments|commentaires?|remarks|remarques?)\b/.test(words)
+  return mentionsComments && !ANSWER.test(words.replace(/\bquestions?\b(?! \d)/g, ''))
 }
 
 const EXPLANATION = matchContaining(`

@@ -16,6 +16,7 @@ import {
   wordsOf,
 } from './headings.ts'
 import type { ClassTable, Doubt, Submission } from './submission.ts'
+import { isWorksheet } from './worksheet.ts'
 
 /** The statuses of an assignment or a quiz attempt that the student could still change, or never submitted. */
 const NOT_SUBMITTED =
@@ -35,8 +36,8 @@ interface RowStatus {
 
 export function readStatus(cells: Row, allColumns: readonly Column[]): RowStatus {
   const status = statusOf(cells, allColumns)
-  // The submission's own state comes first. A later part can be a marking workflow's, such as « En cours d'évaluation ».
-  const isDraft = NOT_SUBMITTED.test(normalize(status.split(' - ', 1).join()))
+  // In a worksheet, a later part can be a marking workflow's state, such as « En cours d'évaluation ».
+  const isDraft = NOT_SUBMITTED.test(normalize(isWorksheet(allColumns) ? status.split(' - ', 1).join() : status))
   return {
     submissionStatus: isDraft || LATE.test(normalize(status)) ? status : '',
     doubts: isDraft ? [{ when: 'always', why: texts.notSubmitted }] : [],

@@ -44,6 +44,11 @@ test('a first line with commas and no link does not turn a list into a table', (
   expect(rows).toMatchObject([{ name: expect.stringMatching(/^Ada/) }, { name: 'Bob', links: findLinks(LINK) }])
 })
 
+test('a table whose first column has words before each link stays a table', () => {
+  const rows = read(`Answer,Who are you?\n"My run: ${LINK}",Ada King\n"Here: ${LINK}",Bob Kahn`)
+  expect(rows.map(({ name }) => name)).toEqual(['Ada King', 'Bob Kahn'])
+})
+
 test('names beside links and names above links may be mixed', () => {
   const rows = read(`Ada ${LINK}\nBob\n${LINK}\nCleo\nDan ${LINK}\n${LINK}`)
   expect(rows.map(({ name, links }) => `${name}:${links.length}`)).toEqual(['Ada:1', 'Bob:1', 'Cleo:0', 'Dan:1', ':1'])
