@@ -2,6 +2,7 @@
 // Times are in µs.
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultIn } from '../pattern-api/faultActions.ts'
+import { resolveSettings } from '../pattern-api/settings.ts'
 import type { Status } from '../pattern-api/status.ts'
 import { fullTrace } from '../runs/report/fullTrace.ts'
 import { baselineOf, findTakeOverTime, listOwnLines } from '../runs/scripts/storyScript.ts'
@@ -48,7 +49,8 @@ type Answer = Omit<WhatIfOutcome, 'until'>
 
 const YOUR_CHANGE: LocalizedText = { en: 'your change', fr: 'votre modification' }
 
-const WITH_OR_WITHOUT: LocalizedText = { en: 'With or without your change', fr: 'Avec ou sans votre modification' }
+/** The baseline keeps the user's settings, so a comparison with it says nothing about those. */
+const YOUR_LINES: LocalizedText = { en: 'your faults and repairs', fr: 'vos pannes et réparations' }
 
 const SAME_MESSAGES: LocalizedText = {
   en: 'Your change alters no message and no response in this run.',
@@ -82,7 +84,8 @@ export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOu
     const own = listOwnLines(story, run, pattern)
     const hasFault = own.some(({ line, t }) => isFaultIn(pattern, line) && t === startTime(line))
     const consequences = findConsequences(before.run, after.run, pattern, own)
-    return { ...answerTakeOver(before, after, pattern, hasFault), until, consequences }
+    const change = haveSameSettings(story, run, pattern) ? YOUR_CHANGE : YOUR_LINES
+    return { ...answerTakeOver(before, after, pattern, hasFault, change), until, consequences }
   }
   const answer = answerChange(playAsLong(story), after, pattern)
   const cancelled = findCancelledLines(story, run)
@@ -110,23 +113,36 @@ export function describeNewSetting(original: Run, run: Run, pattern: Pattern, se
   return { says: withChange(cancelled.length > 0 ? cancelling : setting, main, other), until }
 }
 
+function haveSameSettings(story: Run, run: Run, pattern: Pattern): boolean {
+  const settingsOf = ({ variant, parameters }: Run) => resolveSettings(pattern, variant, parameters)
+  return story.variant === run.variant && JSON.stringify(settingsOf(story)) === JSON.stringify(settingsOf(run))
+}
+
 /** Answers the user's faults and repairs with a new violation or the final status, and at most one comparison. */
-function answerTakeOver(before: Played, after: Played, pattern: Pattern, hasFault: boolean): Answer {
+function answerTakeOver(
+  before: Played,
+  after: Played,
+  pattern: Pattern,
+  hasFault: boolean,
+  change: LocalizedText,
+): Answer {
   const { level, says } = after.status
   const count = level === 'stopped' ? undefined : compareBadResponses(before, after)
   // A fault gets no credit for a gain.
   const difference = hasFault ? count?.kind === 'harm' && count : (findKeptClaim(before, after) ?? count)
-  const comparison = difference && withChange(YOUR_CHANGE, difference)
+  const comparison = difference && withChange(change, difference)
   const claim = findNewViolation(before, after)?.claim
   if (claim) return { says: joinSentences([tellViolation(claim, after.run, pattern), comparison]), claim: claim.id }
   const isSame = level === before.status.level && says.en === before.status.says.en
-  if (isSame && haveSameMessages(before.run, after.run, pattern)) return { says: SAME_MESSAGES }
-  const status = isSame && level !== 'working' ? withLeadIn(WITH_OR_WITHOUT, says) : markSharedLoss(says, before.status)
+  if (isSame && change === YOUR_CHANGE && haveSameMessages(before.run, after.run, pattern))
+    return { says: SAME_MESSAGES }
+  const leadIn = { en: `With or without ${change.en}`, fr: `Avec ou sans ${change.fr}` }
+  const status = isSame && level !== 'working' ? withLeadIn(leadIn, says) : markSharedLoss(says, before.status, change)
   return { says: joinSentences([status, comparison]), tellsStatus: true }
 }
 
 /** Returns a status in which the work that the baseline has lost too does not pass for an effect of the change. */
-function markSharedLoss({ en, fr }: LocalizedText, baseline: Status): LocalizedText {
+function markSharedLoss({ en, fr }: LocalizedText, baseline: Status, change: LocalizedText): LocalizedText {
   if (!baseline.isRecovered) return { en, fr }
   const loss = firstSentenceOf(baseline.says)
   const mark = (text: string, shared: string, words: string) =>
@@ -135,8 +151,8 @@ function markSharedLoss({ en, fr }: LocalizedText, baseline: Status): LocalizedT
       .map((sentence) => (sentence === shared ? `${sentence.slice(0, -1)}, ${words}.` : sentence))
       .join(' ')
   return {
-    en: mark(en, loss.en, 'with or without your change'),
-    fr: mark(fr, loss.fr, 'avec ou sans votre modification'),
+    en: mark(en, loss.en, `with or without ${change.en}`),
+    fr: mark(fr, loss.fr, `avec ou sans ${change.fr}`),
   }
 }
 

@@ -121,6 +121,13 @@ describe('the answer', () => {
     expect(says).toMatch(/^3 acknowledged writes were lost, with or without your change\. Server B/)
   })
 
+  test('does not clear a setting of a loss that a later crash has nothing to do with', async () => {
+    const whatIf = await startWhatIf('split-brain/leader-who-overslept', 'fencing-token')
+    whatIf.session().setParameter('fencing', false)
+    whatIf.add('crash n3 at NOW')
+    expect(whatIf.answer().says.en).toMatch(/missing from the count, with or without your faults and repairs\./)
+  })
+
   test('gives the status of a crash that alters no message, unless that is the same too', async () => {
     expect((await ask('map-reduce/run-it-again', 'rerun', 'crash store at NOW')).says).toMatch(
       /^The file store is down/,

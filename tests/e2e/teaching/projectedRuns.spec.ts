@@ -234,7 +234,7 @@ test.describe('on a 4:3 projector, in French', () => {
     const election = (node: string) => new RegExp(`${node}\\s: Lancer une élection \\(prévu par l’histoire\\)\\.$`)
     await expect(events).toHaveText([
       /s3 plante\.$/,
-      /2\sévénements antérieurs/,
+      /2\sautres événements/,
       ...['s1', 's1', 's5', 's5'].map(election),
     ])
     const answer = page.getByRole('banner').getByText(/^s5 est le leader/)

@@ -12,7 +12,7 @@ const en = {
   nextInStory: (lines: string) => `Next in the story: ${lines}`,
   events: 'What happened',
   storyLine: (line: string) => `${withoutFullStop(line)} (part of the story).`,
-  storyLineCount: (count: number) => `${count}\u00a0earlier events (part of the story).`,
+  storyLineCount: (count: number) => `${count}\u00a0more events (part of the story).`,
   /** Says which of two runs the status is about. */
   about: (run: string) => `Status of “${run}”`,
   /** `summary` counts the violated claims, and `title` and `time` are those of the first. */
@@ -45,7 +45,7 @@ const fr: typeof en = {
   nextInStory: (lines) => `Suite de l’histoire\u202f: ${lines}`,
   events: 'Ce qui s’est passé',
   storyLine: (line) => `${withoutFullStop(line)} (prévu par l’histoire).`,
-  storyLineCount: (count) => `${count}\u00a0événements antérieurs (prévus par l’histoire).`,
+  storyLineCount: (count) => `${count}\u00a0autres événements (prévus par l’histoire).`,
   about: (run) => `État de «\u202f${run}\u202f»`,
   violation(summary, count, title, time) {
     const when = time ? ` à ${time}` : ''
