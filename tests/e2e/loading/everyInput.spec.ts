@@ -129,6 +129,7 @@ const ON_EVERY_PAGE: readonly BadInput[] = [
   ['Open: a file that is too large', openFile(LARGE), TOO_LARGE],
   ['Open: progress from a newer version', openFile(BAD_PROGRESS), NEWER],
   ['Import: a file that is not text', importFile(BINARY), NOT_TEXT],
+  ['Import: a file that is no design', importFile('pie\n"a": 1'), /Mermaid/],
   ['Import: a text that is no design', importText, /Mermaid/],
   ['My progress: a file from a newer version', importProgress, NEWER],
   ['a dropped plan with no such story', drop('plan.json', BAD_PLAN), /none/],
@@ -264,3 +265,9 @@ for (const { locale, viewport } of sample(SCREENS))
           await test.step(input[0], () => expectRefusal(userOf(page, locale), hash, input))
       })
   })
+
+test('Open takes the link of a page that shows no run, such as a built-in plan', async ({ page }) => {
+  await page.goto('./#/designer')
+  await openLink('https://example.edu/#/?plan=exercises')(userOf(page, 'en'))
+  await expect(page.getByRole('dialog', { name: /exercises/i })).toBeVisible()
+})

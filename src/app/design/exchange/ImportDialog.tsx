@@ -5,7 +5,9 @@ import { writeDesign } from '../../../designer/document/writeDesign.ts'
 import { IMPORT_EXTENSIONS } from '../../../designer/exchange/detectFormat.ts'
 import { scaleAction } from '../../../designer/scaling/scalingTexts.ts'
 import { decodeText } from '../../../runs/files/decodeText.ts'
+import { importFile } from '../../../runs/files/importFile.ts'
 import { useSession } from '../../../session/store.ts'
+import type { Language } from '../../../text/localizedText.ts'
 import { MAX_FILE_BYTES } from '../../ui/browser/fileLimit.ts'
 import controls from '../../ui/components/controls.module.css'
 import { FileButton } from '../../ui/components/FileButton.tsx'
@@ -42,7 +44,7 @@ export function ImportDialog() {
           placeholder={texts.example}
           data-first-focus
           value={source.text}
-          onChange={(event) => editImport(event.target.value)}
+          onChange={(event) => edit(event.target.value)}
         />
         {flowchartLines.length > 1 && (
           <select
@@ -64,7 +66,11 @@ export function ImportDialog() {
           <ImportPreview result={result} isPending={isPending} />
         </div>
         <div className={css.actions}>
-          <FileButton label={m.open.choose} extensions={IMPORT_EXTENSIONS} onChoose={(file) => void readFile(file)} />
+          <FileButton
+            label={m.open.choose}
+            extensions={IMPORT_EXTENSIONS}
+            onChoose={(file) => void readFile(file, m.language)}
+          />
           {design && (
             <button type="button" className={controls.primary} disabled={isPending} onClick={() => void open(design)}>
               {texts.open}
@@ -86,13 +92,22 @@ export function ImportDialog() {
   )
 }
 
-async function readFile(file: File): Promise<void> {
+/** The reason for which a file was refused says nothing about the new text. */
+function edit(text: string): void {
+  useSession.getState().dismissNotices()
+  editImport(text)
+}
+
+async function readFile(file: File, language: Language): Promise<void> {
   const { showNotice, dismissNotices } = useSession.getState()
   if (file.size > MAX_FILE_BYTES) return showNotice({ en: exchangeTexts.en.tooLarge, fr: exchangeTexts.fr.tooLarge })
   const bytes = await file.arrayBuffer().catch(() => null)
   if (!bytes) return showNotice(toLocalizedText((m) => m.open.unreadable))
   const decoded = decodeText(new Uint8Array(bytes))
   if ('why' in decoded) return showNotice(decoded.why)
+  // A file that is refused must not replace a text. In an empty field, it can be corrected.
+  const { why } = useImportSource.getState().text.trim() === '' ? {} : await importFile(decoded.text, language, {})
+  if (why) return showNotice(why)
   dismissNotices()
   openImport(decoded.text)
 }

@@ -11,6 +11,7 @@ import { isPlanFile, isPlanLink } from '../../../runs/plans/isPlan.ts'
 import { isProgressFile } from '../../../runs/progress/isProgressFile.ts'
 import { describeDropped } from '../../../runs/reading/lateInterventions.ts'
 import { openLink as openLinkInSession } from '../../../session/navigation/openLink.ts'
+import { isPageHash, START_HASH } from '../../../session/navigation/router.ts'
 import { useSession } from '../../../session/store.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { LESSON_IDS } from '../../learn/lesson/lessonList.ts'
@@ -23,10 +24,16 @@ import { closeDialog, openDialog } from '../../ui/state/uiStore.ts'
 /** Returns true if the link was opened. */
 export async function openLink(text: string): Promise<boolean> {
   if (isPlanLink(text)) return openPlan('openPlanLink', text)
-  const lesson = readLessonLink(text.slice(text.indexOf('#/')))
+  const hash = text.slice(text.indexOf('#/')).trim()
+  const lesson = readLessonLink(hash)
   if (lesson) {
     if (!LESSON_IDS.includes(findLessonId(lesson.id) ?? lesson.id)) return showError(unknownPattern(lesson.id))
     location.hash = writeLessonLink(lesson)
+    return true
+  }
+  // A link that ends at the start page has probably been cut.
+  if (isPageHash(hash) && hash !== START_HASH) {
+    location.hash = hash
     return true
   }
   return text.trim() === '' ? showError(toLocalizedText((m) => m.open.empty)) : openLinkInSession(useSession, text)
