@@ -7,10 +7,8 @@ import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { isFaultOrRepairIn } from '../../pattern-api/faultActions.ts'
 import { type Intervention, startTime } from '../../sim/intervention.ts'
 import { isFault } from '../../sim/interventionCategory.ts'
-import { activeLines, endingAt, ends, endTime } from '../../sim/interventions/activeFaults.ts'
-import { boundariesOf } from '../../sim/interventions/boundaries.ts'
+import { endingAt, ends, endTime } from '../../sim/interventions/activeFaults.ts'
 import { printIntervention } from '../../sim/interventions/syntax/print.ts'
-import { endingOf } from '../../sim/interventions/wording/describeFault.ts'
 import type { Run } from '../../sim/run.ts'
 import { checkRun } from '../reading/checkRun.ts'
 
@@ -67,23 +65,6 @@ export function listOwnLines(story: Run, run: Run, pattern: Pattern): TimedLine[
   return linesAddedTo(remainingScript(story, run, pattern), run)
 }
 
-/** Returns the story's lines that start after `t` in this run, requests aside, and the ends of its timed faults, in order of time. */
-export function listLaterLines(story: Run, run: Run, pattern: Pattern, t: number): TimedLine[] {
-  const script = remainingScript(story, run, pattern).filter(({ kind }) => kind !== 'ask')
-  const ownEnds = listOwnLines(story, run, pattern).map(({ line }) => line)
-  return boundariesOf(run.interventions).flatMap(({ at, edge, intervention: line }) => {
-    if (at <= t || !script.some((scripted) => isVersionOf(scripted, line))) return []
-    const isTold = edge === 'start' || (!ownEnds.includes(line) && endsAlone(line, run))
-    return isTold ? { line, t: at } : []
-  })
-}
-
-/** True if a fault ends by itself, and no other keeps the same thing from being back to normal, like a ramp's plateau. */
-function endsAlone(fault: Intervention, { interventions }: Run): boolean {
-  if (!('to' in fault) || fault.to === undefined) return false
-  return !activeLines(interventions, fault.to).some((other) => endingOf(other) === endingOf(fault))
-}
-
 /** Returns the same run without the user's lines. It keeps their settings, and lacks the lines that they have stopped. */
 export function baselineOf(story: Run, run: Run, pattern: Pattern): Run {
   const kept = remainingScript(story, run, pattern).filter((line) => isIn(run, line))
@@ -98,7 +79,7 @@ export function findTakeOverTime(story: Run, run: Run, pattern: Pattern): number
 }
 
 /** Returns the story's lines that stay when its script stops at `t`. A fault that has begun is never cut short. */
-function remainingScript(
+export function remainingScript(
   story: Run,
   run: Run,
   pattern: Pattern,
@@ -127,7 +108,7 @@ const isIn = (run: Run, original: Intervention): boolean =>
   run.interventions.some((line) => isVersionOf(original, line))
 
 /** True if `line` is `original`, or only gives it another end. */
-function isVersionOf(original: Intervention, line: Intervention): boolean {
+export function isVersionOf(original: Intervention, line: Intervention): boolean {
   if (startTime(original) !== startTime(line)) return false
   const ended = 'from' in original && 'to' in line && line.to !== undefined ? endingAt(original, line.to) : original
   return printIntervention(ended) === printIntervention(line)
