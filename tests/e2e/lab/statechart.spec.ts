@@ -201,6 +201,7 @@ test('two transitions of one instant each get their step, in both directions', a
 
 test('the speaker window steps through a projected chart, which has no code', async ({ page }) => {
   const { dialog, told } = await projectChart(page, FENCING, /^Server A, /)
+  await expect(dialog).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(dialog).toHaveCount(0)
   const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')])
