@@ -232,11 +232,7 @@ test.describe('on a 4:3 projector, in French', () => {
     await choose(page, page.getByRole('button', { name: /^s3, / }), /^Faire planter/)
     await page.keyboard.press('End')
     const election = (node: string) => new RegExp(`${node}\\s: Lancer une élection \\(prévu par l’histoire\\)\\.$`)
-    await expect(events).toHaveText([
-      /s3 plante\.$/,
-      /2\sautres événements/,
-      ...['s1', 's1', 's5', 's5'].map(election),
-    ])
+    await expect(events).toHaveText([/s3 plante\.$/, /2\sautres événements/, ...['s1', 's1', 's5', 's5'].map(election)])
     const answer = page.getByRole('banner').getByText(/^s5 est le leader/)
     for (const shown of [events.first(), panel.locator('[data-level]'), answer])
       await expect(shown).toBeInViewport({ ratio: 0.99 })
