@@ -3,13 +3,14 @@
 // Invariant: the rows of a person are joined by identifiers, and every pair of them agrees. Nothing here depends on the
 // order of the rows.
 import { normalize } from './reading/headings.ts'
-import { haveSameWords, isSameName, wordsIn } from './reading/names.ts'
+import { haveSameWords, isSameName, type Words, wordsIn } from './reading/names.ts'
 import type { Submission } from './reading/submission.ts'
 
 interface Identity {
   readonly row: number
   /** Empty if the row has no name. */
   readonly name: string
+  readonly words: Words
   /** By column, in lower case. A value that identifies nobody is empty. */
   readonly identifiers: readonly string[]
 }
@@ -35,7 +36,7 @@ export function areLookalikes(first: Person, second: Person): boolean {
   return first.some((a) =>
     second.some((b) => {
       const areNamed = a.name !== '' && b.name !== ''
-      if (shareIdentifier(a, b)) return !identifiersDiffer(a, b) || (areNamed && isSameName(a.name, b.name))
+      if (shareIdentifier(a, b)) return !identifiersDiffer(a, b) || (areNamed && isSameName(a.words, b.words))
       return areNamed && !identifiersDiffer(a, b) && normalize(a.name) === normalize(b.name)
     }),
   )
@@ -49,6 +50,7 @@ function identityOf({ row, name, id, identifiers, keys: [key = ''] }: Submission
   return {
     row,
     name: name === id ? '' : name,
+    words: wordsIn(name),
     identifiers: /^(?:participant|folder) /.test(key)
       ? [key]
       : identifiers.map((value) => (ROUNDED_NUMBER.test(value) ? '' : value.toLowerCase())),
@@ -67,7 +69,7 @@ function withoutCommonValues(identities: readonly Identity[]): Identity[] {
 
 function hasThreeUnrelatedNames(rows: readonly Identity[]): boolean {
   const names = [...new Set(rows.map(({ name }) => name))].filter((name) => name !== '').map(wordsIn)
-  const areUnrelated = (a: readonly string[], b: readonly string[]) => !a.some((word) => b.includes(word))
+  const areUnrelated = (a: Words, b: Words) => !a.some((word) => b.includes(word))
   return names.some((first) => {
     const others = names.filter((other) => areUnrelated(first, other))
     return others.some((second) => others.some((third) => areUnrelated(second, third)))
@@ -75,7 +77,7 @@ function hasThreeUnrelatedNames(rows: readonly Identity[]): boolean {
 }
 
 function agree(a: Identity, b: Identity): boolean {
-  return !identifiersDiffer(a, b) && (a.name === '' || b.name === '' || haveSameWords(a.name, b.name))
+  return !identifiersDiffer(a, b) && (a.name === '' || b.name === '' || haveSameWords(a.words, b.words))
 }
 
 /** A further column may hold a placeholder or a tutor's address, so it only counts between rows that have names. */

@@ -48,8 +48,9 @@ function findFolder(
   const ownName = name === id ? 'Participant' : name
   const groupFolders = folders.filter(({ folder }) => group !== '' && wordsIn(folder.name).join(' ') === group)
   return (
-    folders.find(({ folder }) => number !== '' && folder.number === number && isSameName(folder.name, ownName)) ??
-    (groupFolders.length === 1 ? groupFolders[0] : undefined)
+    folders.find(
+      ({ folder }) => number !== '' && folder.number === number && isSameName(wordsIn(folder.name), wordsIn(ownName)),
+    ) ?? (groupFolders.length === 1 ? groupFolders[0] : undefined)
   )
 }
 

@@ -1,19 +1,20 @@
 // Compares the names that two files, or two rows, give a student.
 import { normalize } from './headings.ts'
 
+/** A name as `wordsIn` gives it. */
+export type Words = readonly string[]
+
 /** One name may add a group or a middle name, spell out an initial, or have the words in another order. */
-export function isSameName(a: string, b: string): boolean {
-  const includes = (whole: string, part: string) =>
-    wordsIn(part).every((word) => wordsIn(whole).some((other) => standsFor(word, other)))
+export function isSameName(a: Words, b: Words): boolean {
+  const includes = (whole: Words, part: Words) => part.every((word) => whole.some((other) => standsFor(word, other)))
   return includes(a, b) || includes(b, a)
 }
 
 /** Whether the words of two names pair off one to one, in any order. An initial pairs with its word. */
-export function haveSameWords(a: string, b: string): boolean {
-  if (a === b) return true
+export function haveSameWords(a: Words, b: Words): boolean {
   // Longer words choose first, and take their equal if they can, so that no initial is used up needlessly.
-  const words = wordsIn(a).sort((first, second) => second.length - first.length)
-  const unpaired = wordsIn(b).sort((first, second) => second.length - first.length)
+  const words = [...a].sort((first, second) => second.length - first.length)
+  const unpaired = [...b].sort((first, second) => second.length - first.length)
   for (const word of words) {
     const index = unpaired.findIndex((other) => standsFor(word, other) || standsFor(other, word))
     if (index < 0) return false
@@ -27,6 +28,6 @@ function standsFor(word: string, other: string): boolean {
 }
 
 /** Moodle removes these characters from a folder's name. */
-export function wordsIn(name: string): string[] {
+export function wordsIn(name: string): Words {
   return normalize(name.replace(/[&<>"`|':\\/]/g, '')).split(' ')
 }
