@@ -15,6 +15,7 @@ import { useSession } from '../../../session/store.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useCatalogue } from '../../ui/state/useCatalogue.ts'
+import { Checkbox } from './Checkbox.tsx'
 import css from './MarkingPage.module.css'
 import { assignItems, setPoints, typedPointsOf, useMarking } from './markingStore.ts'
 import { markingTexts } from './texts.ts'
@@ -180,16 +181,13 @@ function AddItem({ assigned, isLocked, onToggle }: ChoiceProps & { readonly assi
         </select>
       </label>
       {itemsByPattern[patternId]?.map((item) => (
-        <label key={item.id} className={css.inline}>
-          <input
-            type="checkbox"
-            autoComplete="off"
-            disabled={isLocked}
-            checked={assigned.includes(item.id)}
-            onChange={() => onToggle(item)}
-          />
-          <span>{text(item.title)}</span>
-        </label>
+        <Checkbox
+          key={item.id}
+          label={text(item.title)}
+          isChecked={assigned.includes(item.id)}
+          isDisabled={isLocked}
+          onChange={() => onToggle(item)}
+        />
       ))}
     </details>
   )

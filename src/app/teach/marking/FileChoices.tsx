@@ -8,6 +8,7 @@ import { COLUMN_ROLES, listColumns, worksheetAlone } from '../../../marking/text
 import { Icon } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
+import { Checkbox } from './Checkbox.tsx'
 import { ChooseButton } from './ChooseButton.tsx'
 import css from './MarkingPage.module.css'
 import { chooseInFile, declareNoAttachments, useMarking } from './markingStore.ts'
@@ -52,15 +53,7 @@ function Attachments() {
     <div className={css.question} data-settled={noAttachments}>
       <span>{texts.attachmentsUnknown}</span>
       <ChooseButton onChoose={addFiles}>{texts.addArchive}</ChooseButton>
-      <label className={css.inline}>
-        <input
-          type="checkbox"
-          autoComplete="off"
-          checked={noAttachments}
-          onChange={(event) => declareNoAttachments(event.target.checked)}
-        />
-        {texts.noAttachments}
-      </label>
+      <Checkbox label={texts.noAttachments} isChecked={noAttachments} onChange={declareNoAttachments} />
     </div>
   )
 }
@@ -141,15 +134,12 @@ function ColumnChoice({ file, content }: { readonly file: ClassFile; readonly co
     <fieldset>
       <legend>{text(COLUMN_ROLES[content])}</legend>
       {columns.map((column) => (
-        <label key={column.letter} className={css.inline}>
-          <input
-            type="checkbox"
-            autoComplete="off"
-            checked={chosen.includes(column.letter)}
-            onChange={() => toggle(column.letter)}
-          />
-          <span>{text(listColumns([column]))}</span>
-        </label>
+        <Checkbox
+          key={column.letter}
+          label={text(listColumns([column]))}
+          isChecked={chosen.includes(column.letter)}
+          onChange={() => toggle(column.letter)}
+        />
       ))}
       {content === 'links' && !choice.links?.length && chosen.length > 0 && (
         <button type="button" className={controls.link} onClick={confirm}>

@@ -5,6 +5,7 @@ import type { Score } from '../../../marking/score.ts'
 import type { Student } from '../../../marking/student.ts'
 import { missingAnswers, noOtherWork } from '../../../marking/texts.ts'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
+import { Checkbox } from './Checkbox.tsx'
 import css from './MarkingPage.module.css'
 import { countMissingAsZero, useMarking } from './markingStore.ts'
 import { RowButton } from './RowButton.tsx'
@@ -34,15 +35,7 @@ export function Missing({ scored }: Props) {
     <section className={css.missing} data-settled={missingAsZero} aria-labelledby={headingId}>
       <div>
         <strong id={headingId}>{text(missingAnswers(lacking.flatMap(({ parts }) => parts).length))}</strong>
-        <label className={css.inline}>
-          <input
-            type="checkbox"
-            autoComplete="off"
-            checked={missingAsZero}
-            onChange={(event) => countMissingAsZero(event.target.checked)}
-          />
-          {texts.missingAsZero}
-        </label>
+        <Checkbox label={texts.missingAsZero} isChecked={missingAsZero} onChange={countMissingAsZero} />
       </div>
       <ul>
         {lacking.map(({ student, parts, work }) => (
