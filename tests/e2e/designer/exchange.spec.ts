@@ -86,7 +86,11 @@ test('text is imported by pasting it, by choosing a file, and from the Open dial
   await dialog.getByRole('textbox').fill('pie\n"a": 1')
   await expect(dialog).toContainText('neither a Mermaid flowchart')
   await expect(button(page, 'Open the design')).toBeHidden()
-  const buffer = Buffer.from('\uFEFF```mermaid\ngraph LR\nFirst\n```\n```mermaid\ngraph LR\nCafé\n```', 'utf16le')
+  // The first flowchart gives no design.
+  const buffer = Buffer.from(
+    '\uFEFF```mermaid\ngraph LR\nPrometheus --> Grafana\n```\n```mermaid\ngraph LR\nCafé\n```',
+    'utf16le',
+  )
   await dialog.getByLabel(labels.open.choose).setInputFiles({ name: 'README.md', mimeType: 'text/markdown', buffer })
   await dialog.getByRole('combobox', { name: 'Flowchart' }).selectOption({ index: 1 })
   await expect(dialog.getByRole('list', { name: 'Components' })).toContainText('Café')

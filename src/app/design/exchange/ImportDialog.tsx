@@ -7,7 +7,7 @@ import { scaleAction } from '../../../designer/scaling/scalingTexts.ts'
 import { decodeText } from '../../../runs/files/decodeText.ts'
 import { importFile } from '../../../runs/files/importFile.ts'
 import { useSession } from '../../../session/store.ts'
-import type { Language } from '../../../text/localizedText.ts'
+import type { Language, LocalizedText } from '../../../text/localizedText.ts'
 import { MAX_FILE_BYTES } from '../../ui/browser/fileLimit.ts'
 import controls from '../../ui/components/controls.module.css'
 import { FileButton } from '../../ui/components/FileButton.tsx'
@@ -106,10 +106,16 @@ async function readFile(file: File, language: Language): Promise<void> {
   const decoded = decodeText(new Uint8Array(bytes))
   if ('why' in decoded) return showNotice(decoded.why)
   // A file that is refused must not replace a text. In an empty field, it can be corrected.
-  const { why } = useImportSource.getState().text.trim() === '' ? {} : await importFile(decoded.text, language, {})
+  const why = useImportSource.getState().text.trim() !== '' && (await findRefusal(decoded.text, language))
   if (why) return showNotice(why)
   dismissNotices()
   openImport(decoded.text)
+}
+
+/** A text is not refused while another of its flowcharts, or a service that was skipped, may give a design. */
+async function findRefusal(text: string, language: Language): Promise<LocalizedText | undefined> {
+  const { why, flowchartLines = [], restorable = [] } = await importFile(text, language, {})
+  return flowchartLines.length > 1 || restorable.length > 0 ? undefined : why
 }
 
 async function open(design: Design): Promise<void> {
