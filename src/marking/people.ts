@@ -25,7 +25,7 @@ export function findPeople(submissions: readonly Submission[]): Person[][] {
   // Each list is needed only once, since all its rows then join the group.
   const take = (key: string) => rowsByKey.get(key)?.splice(0) ?? []
   return connect(identities, (identity) => keysOf(identity).flatMap(take)).map((group) =>
-    connect(group, (a) => group.filter((b) => shareIdentifier(a, b) && agree(a, b))).flatMap((rows) =>
+    connect(group, (a) => group.filter((b) => areJoined(a, b) && agree(a, b))).flatMap((rows) =>
       rows.every((a) => rows.every((b) => agree(a, b))) ? [rows] : rows.map((row) => [row]),
     ),
   )
@@ -36,7 +36,8 @@ export function areLookalikes(first: Person, second: Person): boolean {
   return first.some((a) =>
     second.some((b) => {
       const areNamed = a.name !== '' && b.name !== ''
-      if (shareIdentifier(a, b)) return !identifiersDiffer(a, b) || (areNamed && isSameName(a.words, b.words))
+      if (areJoined(a, b) && !identifiersDiffer(a, b)) return true
+      if (listShared(a, b).length > 0) return areNamed && isSameName(a.words, b.words)
       return areNamed && !identifiersDiffer(a, b) && normalize(a.name) === normalize(b.name)
     }),
   )
@@ -81,9 +82,15 @@ function agree(a: Identity, b: Identity): boolean {
 }
 
 /** A further column may hold a placeholder or a tutor's address, so it only counts between rows that have names. */
-function shareIdentifier(a: Identity, b: Identity): boolean {
+function listShared(a: Identity, b: Identity): string[] {
   const counted = a.name !== '' && b.name !== '' ? a.identifiers : a.identifiers.slice(0, 1)
-  return counted.some((value, column) => value !== '' && value === b.identifiers[column])
+  return counted.filter((value, column) => value !== '' && value === b.identifiers[column])
+}
+
+/** Only a student number can stand in for an address that one row lacks, and not a tutor's address or "none". */
+function areJoined(a: Identity, b: Identity): boolean {
+  const isNumber = (value: string) => /\d/.test(value) && !value.includes('@')
+  return listShared(a, b).some((value) => isNumber(value) || a.identifiers[0] === b.identifiers[0])
 }
 
 /** A cell that one of the rows leaves blank is no difference. */

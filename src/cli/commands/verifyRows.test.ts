@@ -87,6 +87,34 @@ test.each([
 })
 
 test.each([
+  [
+    'gives nobody the work of a similar name',
+    [`Wang Li; ; t@x.test; ${FIRST}`, 'Li Wang; li@x.test; t@x.test; '],
+    '?0 ?0',
+  ],
+  [
+    'leaves alone two students of one tutor',
+    [`Ann; ; t@x.test; ${FIRST}`, `Bob; b@x.test; t@x.test; ${FAILED}`],
+    '10 00',
+  ],
+  ['leaves alone two students who have none', [`Ann; ; none; ${FIRST}`, `Bob; b@x.test; none; ${FAILED}`], '10 00'],
+  ['gives away a second address', [`Ann; a@x.test; c@x.test; ${FIRST}`, `Ann; b@x.test; c@x.test; ${SECOND}`], '?? ??'],
+  [
+    'identifies a student if the first is a tutor’s',
+    [
+      `Ann; t@x.test; a@x.test; ${FIRST}`,
+      `Ann; t@x.test; a@x.test; ${SECOND}`,
+      'Bob; t@x.test; ; ',
+      'Cy; t@x.test; ; ',
+    ],
+    '11 11 00 00',
+  ],
+])('a second column of addresses %s', async (_, rows, marks) => {
+  const file = csvFormatRows([['Name', 'Email', 'Other email', 'Link'], ...rows.map((row) => row.split('; '))])
+  expect(printMarks(await verify(file))).toBe(marks)
+})
+
+test.each([
   ['Start time', '11 11 ?? ??'],
   ['Heure de début', '11 11 ?? ??'],
   ['Group', '?? ?? 10 01'],
@@ -142,6 +170,8 @@ test.each([
   ['Second link, with comments', '10 10'],
   ['Défi 2 : réponse et commentaires', '10 10'],
   ['Question 2, with comments', '10 10'],
+  ['Part 2: your run and comments', '10 10'],
+  ['Partie 2 : votre exécution et vos remarques', '10 10'],
   ['Comment obtenir deux leaders ?', '10 10'],
 ])('a solution under “%s” gives the marks %s until the teacher chooses the columns', async (heading, marks) => {
   const file = csvFormatRows([

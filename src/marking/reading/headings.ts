@@ -136,7 +136,7 @@ export function suggestsTeacher(words: string): boolean {
 
 const ANSWER = matchContaining(`
   ${RESPONSE_WORDS} ${QUESTION_WORDS} links?\\d? liens?\\d? url enlace answers? challenge defi exercise exercice
-  online.text texte.en.ligne texteingabe (?:your|votre|ta).solution solution.\\d+`)
+  online.text texte.en.ligne texteingabe (?:your|votre|ta).(?:solution|run|execution) solution.\\d+`)
 
 /**
  * Whether the heading indicates a column in which students put their links. A heading that contains a link also
