@@ -1,4 +1,4 @@
-// The plans, plan links, saved markings and progress files of releases b1056470, 1.1.0, 1.8.0 and 1.9.0 must keep opening.
+// The plans, plan links, saved markings and progress files of releases b1056470, 1.1.0 and 1.8.0 to 1.10.0 must keep opening.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -90,8 +90,9 @@ test('a saved marking keeps the grade that the teacher chose to replace', () => 
   })
 })
 
-test('a marking of 1.9.0 keeps its sheet, its zeros and its entries, which now belong to students', async () => {
-  const { source, choice, assigned, missingAsZero, adjustments } = readMarkingFile(read('marking-rows.json'))
+/** Marks again the class of a saved marking, whose only challenge is worth `worth` points. */
+async function reopenMarking(name: string, worth: number) {
+  const { source, choice, assigned, missingAsZero, adjustments } = readMarkingFile(read(name))
   const { sheet, submissions } = await readClass(source, choice, assigned)
   const { students } = await markClass(submissions, {
     assigned,
@@ -101,9 +102,14 @@ test('a marking of 1.9.0 keeps its sheet, its zeros and its entries, which now b
   const item = 'leader-election/two-leaders'
   const rows = students.map((student) => {
     const adjustment = adjustmentOf(student, adjustments)
-    const { earned, comment, isOutdated } = scoreOf(student, new Map([[item, 4]]), missingAsZero, adjustment)
+    const { earned, comment, isOutdated } = scoreOf(student, new Map([[item, worth]]), missingAsZero, adjustment)
     return { earned, comment, isOutdated, conflict: adjustment.conflicts?.[item]?.map(({ points }) => points) }
   })
+  return { sheet, rows }
+}
+
+test('a marking of 1.9.0 keeps its sheet, its zeros and its entries, which now belong to students', async () => {
+  const { sheet, rows } = await reopenMarking('marking-rows.json', 4)
   const agreed = { earned: 2, comment: 'Close.', isOutdated: false }
   const disputed = {
     earned: null,
@@ -119,6 +125,15 @@ test('a marking of 1.9.0 keeps its sheet, its zeros and its entries, which now b
     ...[disputed, disputed],
     { earned: 0, comment: '', isOutdated: false },
     { earned: null, comment: '', isOutdated: true },
+  ])
+})
+
+test('a marking of 1.10.0 keeps the entries of a student with two rows, and a missing answer stays empty', async () => {
+  const adjusted = { earned: 0.5, comment: 'Try a partition.', isOutdated: false }
+  expect((await reopenMarking('marking-missing.json', 1)).rows).toEqual([
+    { earned: 1, comment: '', isOutdated: false },
+    ...[adjusted, adjusted],
+    { earned: null, comment: '', isOutdated: false },
   ])
 })
 
