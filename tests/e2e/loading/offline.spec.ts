@@ -164,7 +164,7 @@ test('an update waits for the user, keeps the run, and does not affect other tab
   await otherTab.getByRole('button', { name: offlineTexts.update.fr }).click()
   const question = otherTab.getByRole('dialog', { name: /^Enregistrer la correction/ })
   await question.getByRole('button', { name: 'Annuler' }).click()
-  await expect(otherTab.getByRole('row', { name: /^Ada King/ })).toContainText('0 / 1')
+  await expect(otherTab.getByRole('row', { name: /^Ada King/ })).toContainText('Réponse manquante')
   await otherTab.getByRole('button', { name: offlineTexts.update.fr }).click()
   await question.getByRole('button', { name: 'Ne pas enregistrer' }).click()
   await expect(otherTab.locator('html')).toHaveAttribute('data-version', 'next')
