@@ -12,6 +12,7 @@ import type { Run } from '../../../sim/run.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { interventionMarkers, isInRequestRow } from '../../../view/timeline/markers/markers.ts'
 import { useWording } from '../../display/narration/useWording.ts'
+import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { closeDialog, useUiStore } from '../../ui/state/uiStore.ts'
@@ -155,10 +156,7 @@ function RunEmbedSection({ run, pattern, excerpt }: Props & { readonly excerpt: 
   const title = ownTitle ? { en: ownTitle, fr: ownTitle } : pattern.card.title
   return (
     <EmbedSection kind="run" embed={link && excerpt ? { hash: new URL(link.url).hash, title } : null}>
-      <label className={css.option}>
-        <input type="checkbox" checked={startsPaused} onChange={({ target }) => setStartsPaused(target.checked)} />
-        {texts.startsPaused}
-      </label>
+      <Checkbox className={css.option} label={texts.startsPaused} isChecked={startsPaused} onChange={setStartsPaused} />
     </EmbedSection>
   )
 }

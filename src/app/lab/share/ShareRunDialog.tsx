@@ -7,12 +7,12 @@ import { programNotApproved } from '../../../session/programs/texts.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Icon } from '../../../view/icons.tsx'
+import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { closeDialog, openDialog } from '../../ui/state/uiStore.ts'
 import { exportTexts } from '../exports/texts.ts'
 import { CopyableSection } from './CopyableSection.tsx'
-import { LinkOption } from './LinkOption.tsx'
 import css from './Share.module.css'
 import { ShareDialog } from './ShareDialog.tsx'
 import { saveRun } from './saveRun.ts'
@@ -45,7 +45,12 @@ export function ShareRunDialog({ run, pattern, children }: Props) {
       linkHelp={comparison ? m.compare.linkHelp : run.design && share.designLinkHelp}
       options={
         <>
-          <LinkOption label={share.fromPlayhead(playheadUs)} isChecked={includesTime} onChange={setIncludesTime} />
+          <Checkbox
+            className={css.startTime}
+            label={share.fromPlayhead(playheadUs)}
+            isChecked={includesTime}
+            onChange={setIncludesTime}
+          />
           {link?.tooLong && (
             <p className={css.warning} role="alert">
               <Icon name="warning" size={18} />

@@ -8,7 +8,7 @@ import { type StepRef, stepIdInAddress, writeWalkthroughLink } from '../../../ru
 import type { StoryPart } from '../../../runs/plans/plan.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { FullPageLink } from '../../lab/share/FullPageLink.tsx'
-import { LinkOption } from '../../lab/share/LinkOption.tsx'
+import shareCss from '../../lab/share/Share.module.css'
 import { ShareButton } from '../../lab/share/ShareButton.tsx'
 import { shareTexts } from '../../lab/share/texts.ts'
 import { findPlanPosition, planLink, walkthroughTitle } from '../../learn/course/navigation.ts'
@@ -17,6 +17,7 @@ import { closeWalkthrough, switchToLab } from '../../learn/walkthrough/exit.ts'
 import { StepClipButton } from '../../learn/walkthrough/StepClipButton.tsx'
 import { MaterialsButton } from '../../teach/materials/MaterialsButton.tsx'
 import { openProjector } from '../../teach/projector/projectorMode.ts'
+import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { FOR_TEACHERS } from '../../ui/i18n/forTeachers.ts'
@@ -84,7 +85,12 @@ export function StoryHeader({ pattern, walkthrough, stepRef }: Props) {
             embed={{ hash: writeWalkthroughLink(owner, { id, stepId: sharesStep ? stepId : null }), title }}
             options={
               step > 0 && (
-                <LinkOption label={share.fromStep(step + 1)} isChecked={sharesStep} onChange={setSharesStep} />
+                <Checkbox
+                  className={shareCss.startTime}
+                  label={share.fromStep(step + 1)}
+                  isChecked={sharesStep}
+                  onChange={setSharesStep}
+                />
               )
             }
           />

@@ -12,10 +12,10 @@ import { PATTERN_NOT_LOADED } from '../../../patterns/loadPattern.ts'
 import { registry } from '../../../patterns/registry.ts'
 import { DESIGN_CARD } from '../../../runs/subjects/designCard.ts'
 import { useSession } from '../../../session/store.ts'
+import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useCatalogue } from '../../ui/state/useCatalogue.ts'
-import { Checkbox } from './Checkbox.tsx'
 import css from './MarkingPage.module.css'
 import { assignItems, setPoints, typedPointsOf, useMarking } from './markingStore.ts'
 import { markingTexts } from './texts.ts'
@@ -183,6 +183,7 @@ function AddItem({ assigned, isLocked, onToggle }: ChoiceProps & { readonly assi
       {itemsByPattern[patternId]?.map((item) => (
         <Checkbox
           key={item.id}
+          className={css.inline}
           label={text(item.title)}
           isChecked={assigned.includes(item.id)}
           isDisabled={isLocked}

@@ -6,9 +6,9 @@ import type { Column } from '../../../marking/reading/columns.ts'
 import { isWorksheet } from '../../../marking/reading/worksheet.ts'
 import { COLUMN_ROLES, listColumns, worksheetAlone } from '../../../marking/texts.ts'
 import { Icon } from '../../../view/icons.tsx'
+import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
-import { Checkbox } from './Checkbox.tsx'
 import { ChooseButton } from './ChooseButton.tsx'
 import css from './MarkingPage.module.css'
 import { chooseInFile, declareNoAttachments, useMarking } from './markingStore.ts'
@@ -53,7 +53,12 @@ function Attachments() {
     <div className={css.question} data-settled={noAttachments}>
       <span>{texts.attachmentsUnknown}</span>
       <ChooseButton onChoose={addFiles}>{texts.addArchive}</ChooseButton>
-      <Checkbox label={texts.noAttachments} isChecked={noAttachments} onChange={declareNoAttachments} />
+      <Checkbox
+        className={css.inline}
+        label={texts.noAttachments}
+        isChecked={noAttachments}
+        onChange={declareNoAttachments}
+      />
     </div>
   )
 }
@@ -136,6 +141,7 @@ function ColumnChoice({ file, content }: { readonly file: ClassFile; readonly co
       {columns.map((column) => (
         <Checkbox
           key={column.letter}
+          className={css.inline}
           label={text(listColumns([column]))}
           isChecked={chosen.includes(column.letter)}
           onChange={() => toggle(column.letter)}

@@ -4,8 +4,8 @@ import { listOtherWork } from '../../../marking/missing.ts'
 import type { Score } from '../../../marking/score.ts'
 import type { Student } from '../../../marking/student.ts'
 import { missingAnswers, noOtherWork } from '../../../marking/texts.ts'
+import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
-import { Checkbox } from './Checkbox.tsx'
 import css from './MarkingPage.module.css'
 import { countMissingAsZero, useMarking } from './markingStore.ts'
 import { RowButton } from './RowButton.tsx'
@@ -35,7 +35,12 @@ export function Missing({ scored }: Props) {
     <section className={css.missing} data-settled={missingAsZero} aria-labelledby={headingId}>
       <div>
         <strong id={headingId}>{text(missingAnswers(lacking.flatMap(({ parts }) => parts).length))}</strong>
-        <Checkbox label={texts.missingAsZero} isChecked={missingAsZero} onChange={countMissingAsZero} />
+        <Checkbox
+          className={css.inline}
+          label={texts.missingAsZero}
+          isChecked={missingAsZero}
+          onChange={countMissingAsZero}
+        />
       </div>
       <ul>
         {lacking.map(({ student, parts, work }) => (

@@ -11,6 +11,7 @@ import { isBuiltIn as isBuiltInPlan } from '../../learn/course/plans.ts'
 import { sharedPlanLink } from '../../learn/course/sharedPlanLink.ts'
 import { saveFile } from '../../ui/browser/saveFile.ts'
 import { toFileName } from '../../ui/browser/toFileName.ts'
+import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import { CopyButton } from '../../ui/components/CopyButton.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -77,10 +78,12 @@ export function PlanActions({ plan }: { readonly plan: Plan }) {
         <MaterialsButton source={plan} />
       </div>
       {hasOwnNotes && (
-        <label className={plansCss.notesSwitch}>
-          <input type="checkbox" checked={includesNotes} onChange={() => setIncludesNotes(!includesNotes)} />
-          <span>{texts.includeNotes}</span>
-        </label>
+        <Checkbox
+          className={plansCss.notesSwitch}
+          label={texts.includeNotes}
+          isChecked={includesNotes}
+          onChange={setIncludesNotes}
+        />
       )}
       {hasCopied && <LocalhostWarning />}
       {link?.tooLong && <p className={css.help}>{texts.linkTooLong}</p>}

@@ -10,6 +10,7 @@ import { partKey } from '../../learn/course/planProgress.ts'
 import { isBuiltIn } from '../../learn/course/plans.ts'
 import { useIsDone } from '../../learn/progress/progressStore.ts'
 import { markDone, markNotDone } from '../../learn/progress/record.ts'
+import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
@@ -85,9 +86,11 @@ function DoneCheckbox({ progressKey }: { readonly progressKey: ProgressKey }) {
   const texts = useTexts(barTexts)
   const isDone = useIsDone(progressKey)
   return (
-    <label className={css.done}>
-      <input type="checkbox" checked={isDone} onChange={() => (isDone ? markNotDone : markDone)(progressKey)} />
-      <span>{texts.done}</span>
-    </label>
+    <Checkbox
+      className={css.done}
+      label={texts.done}
+      isChecked={isDone}
+      onChange={() => (isDone ? markNotDone : markDone)(progressKey)}
+    />
   )
 }

@@ -18,6 +18,7 @@ import { useMissedQuestions } from '../../learn/progress/missedQuestions.ts'
 import { useIsDone, useProgress } from '../../learn/progress/progressStore.ts'
 import { Tick } from '../../learn/progress/Tick.tsx'
 import { progressTexts } from '../../learn/progress/texts.ts'
+import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { ForTeachers } from '../../ui/components/ForTeachers.tsx'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
@@ -61,10 +62,12 @@ export function PlanDialog({ plan, isForTeacher = false, onClose }: Props) {
       <ForTeachers className={css.teachers} startsOpen={isForTeacher}>
         <PlanActions plan={plan} />
         {hasNotes && (
-          <label className={css.notesSwitch}>
-            <input type="checkbox" checked={showsNotes} onChange={() => setShowsNotes(!showsNotes)} />
-            <span>{texts.teacherNotes}</span>
-          </label>
+          <Checkbox
+            className={css.notesSwitch}
+            label={texts.teacherNotes}
+            isChecked={showsNotes}
+            onChange={setShowsNotes}
+          />
         )}
         {showsNotes && plan.notes && <p className={css.notes}>{text(plan.notes)}</p>}
       </ForTeachers>

@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { createPortal } from 'react-dom'
 import type { Language, LocalizedText } from '../../../../text/localizedText.ts'
 import { useHeldPlayback } from '../../../display/playback/useHeldPlayback.ts'
+import { Checkbox } from '../../../ui/components/Checkbox.tsx'
 import { Dialog } from '../../../ui/dialog/Dialog.tsx'
 import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
 import { describeFailure, ExportError } from '../exportFailure.ts'
@@ -69,10 +70,7 @@ export function ClipDialog({ writeScript, title, fields, options, children, onCl
       </div>
       <div className={css.fields}>
         {options}
-        <label>
-          <input type="checkbox" checked={hasCaptions} onChange={(event) => setHasCaptions(event.target.checked)} />
-          {texts.captions}
-        </label>
+        <Checkbox label={texts.captions} isChecked={hasCaptions} onChange={setHasCaptions} />
         <p className={css.length} aria-live="polite" data-failed={Boolean(problem)}>
           {script ? texts.length(Math.round(secondsOf(script.shots))) : (problem?.[language] ?? texts.preparing)}
         </p>

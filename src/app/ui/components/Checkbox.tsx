@@ -1,15 +1,14 @@
-import css from './MarkingPage.module.css'
-
 interface Props {
   readonly label: string
   readonly isChecked: boolean
   readonly isDisabled?: boolean
+  readonly className?: string | undefined
   onChange(isChecked: boolean): void
 }
 
-export function Checkbox({ label, isChecked, isDisabled, onChange }: Props) {
+export function Checkbox({ label, isChecked, isDisabled, className, onChange }: Props) {
   return (
-    <label className={css.inline}>
+    <label className={className}>
       <input
         type="checkbox"
         autoComplete="off"
