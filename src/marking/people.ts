@@ -36,8 +36,8 @@ export function areLookalikes(first: Person, second: Person): boolean {
   return first.some((a) =>
     second.some((b) => {
       const areNamed = a.name !== '' && b.name !== ''
-      if (areJoined(a, b) && !identifiersDiffer(a, b)) return true
-      if (listShared(a, b).length > 0) return areNamed && isSameName(a.words, b.words)
+      if (!identifiersDiffer(a, b) && areJoined(a, b)) return true
+      if (sharedIdentifiers(a, b).length > 0) return areNamed && isSameName(a.words, b.words)
       return areNamed && !identifiersDiffer(a, b) && normalize(a.name) === normalize(b.name)
     }),
   )
@@ -82,15 +82,15 @@ function agree(a: Identity, b: Identity): boolean {
 }
 
 /** A further column may hold a placeholder or a tutor's address, so it only counts between rows that have names. */
-function listShared(a: Identity, b: Identity): string[] {
+function sharedIdentifiers(a: Identity, b: Identity): string[] {
   const counted = a.name !== '' && b.name !== '' ? a.identifiers : a.identifiers.slice(0, 1)
   return counted.filter((value, column) => value !== '' && value === b.identifiers[column])
 }
 
-/** Only a student number can stand in for an address that one row lacks, and not a tutor's address or "none". */
+/** If just one row has an email address, they must share a student number: a tutor's address or "none" is not enough. */
 function areJoined(a: Identity, b: Identity): boolean {
   const isNumber = (value: string) => /\d/.test(value) && !value.includes('@')
-  return listShared(a, b).some((value) => isNumber(value) || a.identifiers[0] === b.identifiers[0])
+  return sharedIdentifiers(a, b).some((value) => isNumber(value) || a.identifiers[0] === b.identifiers[0])
 }
 
 /** A cell that one of the rows leaves blank is no difference. */

@@ -93,11 +93,15 @@ test.each([
     '?0 ?0',
   ],
   [
-    'leaves alone two students of one tutor',
+    'does not affect two students with the same tutor',
     [`Ann; ; t@x.test; ${FIRST}`, `Bob; b@x.test; t@x.test; ${FAILED}`],
     '10 00',
   ],
-  ['leaves alone two students who have none', [`Ann; ; none; ${FIRST}`, `Bob; b@x.test; none; ${FAILED}`], '10 00'],
+  [
+    'does not affect two students who wrote “none”',
+    [`Ann; ; none; ${FIRST}`, `Bob; b@x.test; none; ${FAILED}`],
+    '10 00',
+  ],
   ['gives away a second address', [`Ann; a@x.test; c@x.test; ${FIRST}`, `Ann; b@x.test; c@x.test; ${SECOND}`], '?? ??'],
   [
     'identifies a student if the first is a tutor’s',
