@@ -1,5 +1,5 @@
 // Underlines the line at which the program stopped, and the mistakes that can be seen without running it.
-import { syntaxTree } from '@codemirror/language'
+import { syntaxTree, syntaxTreeAvailable } from '@codemirror/language'
 import { type Diagnostic, forceLinting, forEachDiagnostic, linter } from '@codemirror/lint'
 import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state'
 import { activateHover, EditorView } from '@codemirror/view'
@@ -67,6 +67,8 @@ function findMistakes(state: EditorState, contract: Contract, language: Language
 }
 
 export function hasSyntaxError(state: EditorState): boolean {
+  // When the parser runs out of time, it closes the tree with errors that are not in the code.
+  if (!syntaxTreeAvailable(state)) return false
   const cursor = syntaxTree(state).cursor()
   while (cursor.next()) if (cursor.type.isError) return true
   return false

@@ -1,4 +1,4 @@
-// What the editor completes, with the token bucket's contract.
+// What the editor completes, with the token bucket's contract, and which code it takes to be half typed.
 import { CompletionContext, type CompletionResult } from '@codemirror/autocomplete'
 import { javascript } from '@codemirror/lang-javascript'
 import { ensureSyntaxTree } from '@codemirror/language'
@@ -7,6 +7,7 @@ import { expect, test } from 'vitest'
 import { describeContract } from '../../../../exercises/describeContract.ts'
 import { contract } from '../../../../exercises/token-bucket/contract.ts'
 import { completeFrom } from './completion.ts'
+import { hasSyntaxError } from './diagnostics.ts'
 
 /** CodeMirror stops parsing after a few milliseconds, so the parse is finished explicitly. */
 function parse(doc: string): EditorState {
@@ -55,4 +56,12 @@ test.each([
   [inHandler(`${GOSSIP} }, Gossip(node, { s| }) {`), ['from', 'seen', 'round']],
 ])('with an open contract, completes %s', (code, expected) => {
   expect(complete(code, true)).toEqual(expected)
+})
+
+test('a missing brace is a syntax error, but a brace that the parser has yet to reach is not', () => {
+  // A new editor parses only the start of a long text.
+  const doc = inHandler(GOSSIP.repeat(100))
+  expect(hasSyntaxError(EditorState.create({ doc, extensions: javascript({ typescript: true }) }))).toBe(false)
+  expect(hasSyntaxError(parse(doc))).toBe(false)
+  expect(hasSyntaxError(parse(doc.slice(0, -1)))).toBe(true)
 })
