@@ -268,6 +268,7 @@ for (const { locale, viewport } of sample(SCREENS))
 
 test('Open takes the link of a page that shows no run, such as a built-in plan', async ({ page }) => {
   await page.goto('./#/designer')
+  await expect(page.getByRole('banner')).toBeVisible()
   await openLink('https://example.edu/#/?plan=exercises')(userOf(page, 'en'))
   await expect(page.getByRole('dialog', { name: /exercises/i })).toBeVisible()
 })
