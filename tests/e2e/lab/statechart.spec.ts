@@ -6,6 +6,7 @@ import { sample } from '../../tools/level.ts'
 import { findViolations } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { type Language, labOf } from '../support/lab.ts'
+import { startWhatIf } from '../support/startWhatIf.ts'
 
 const ELECTION = '#/leader-election?situation=first-election&at=0s'
 
@@ -172,12 +173,8 @@ test('on the projector, a node’s menu opens its chart, and closing it returns 
 })
 
 async function projectChart(page: Page, step: string, node: RegExp) {
-  const { dialog, labels } = labOf(page)
-  const { next, showAnswer } = labels.walkthrough
-  await page.goto(`./#/${step}`)
-  await expect(page.getByRole('button', { name: new RegExp(`^(${next}|${showAnswer})$`) })).toBeVisible()
-  await page.keyboard.press('p')
-  await page.keyboard.press('w')
+  const { dialog } = labOf(page)
+  await startWhatIf(page, step)
   await page.keyboard.press('End')
   await page.getByRole('main').getByRole('button', { name: node }).press('Enter')
   await page.getByRole('menuitem', { name: /^Statechart of / }).press('Enter')

@@ -8,8 +8,9 @@ import { type PlanPart, untranslated } from '../../../src/runs/plans/plan.ts'
 import { writePlanLink } from '../../../src/runs/plans/planLink.ts'
 import { findViolations } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
-import { type Language, labOf } from '../support/lab.ts'
+import { labOf } from '../support/lab.ts'
 import { holdRequests } from '../support/slowLoading.ts'
+import { startWhatIf } from '../support/startWhatIf.ts'
 import { unfoldForTeachers } from './unfoldForTeachers.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
@@ -34,18 +35,6 @@ async function projectPlan(page: Page, parts: readonly PlanPart[]): Promise<void
 async function projectPart(page: Page, part: PlanPart): Promise<void> {
   await projectPlan(page, [part])
   await page.keyboard.press('PageDown')
-}
-
-async function startWhatIf(
-  page: Page,
-  step = 'leader-election?story=one-leader-or-two&step=heartbeats',
-  language: Language = 'en',
-): Promise<void> {
-  await page.goto(`./#/${step}`)
-  const { next, showAnswer } = labOf(page, language).labels.walkthrough
-  await expect(page.getByRole('button', { name: new RegExp(`^(${next}|${showAnswer})$`) })).toBeVisible()
-  await page.keyboard.press('p')
-  await page.keyboard.press('w')
 }
 
 async function choose(page: Page, node: Locator, item: RegExp): Promise<void> {
