@@ -13,6 +13,7 @@ import state1_6_0 from './browserState/1.6.0.json' with { type: 'json' }
 import state1_7_0 from './browserState/1.7.0.json' with { type: 'json' }
 import state1_8_0 from './browserState/1.8.0.json' with { type: 'json' }
 import state1_9_0 from './browserState/1.9.0.json' with { type: 'json' }
+import state1_10_0 from './browserState/1.10.0.json' with { type: 'json' }
 import state5a7d3795 from './browserState/5a7d3795.json' with { type: 'json' }
 import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
@@ -56,6 +57,7 @@ test.each([
   ['1.4.0', state1_4_0, 1],
   ['1.5.0', state1_5_0, 2],
   ['1.8.0', state1_8_0, 1],
+  ['1.10.0', state1_10_0, 1],
 ])('the last session of %s keeps its branches', async (_, state, branchCount) => {
   const session = await parseSession(state.localStorage['faultline.last'], loadPattern)
   expect(session).toMatchObject({ ignored: [], history: { tree: { branches: { length: branchCount } } } })
@@ -244,6 +246,13 @@ test('the progress of 1.9.0 opens, with its chapter’s score', async () => {
   expect((await openTab(state1_9_0)).useProgress.getState().progress).toEqual({ done, places, answers, scores })
 })
 
+test('the draft of 1.10.0 opens, and so does its imported design, whose services share a cache', async () => {
+  const tab = await openTab(state1_10_0)
+  const { design } = JSON.parse(state1_10_0.localStorage['faultline.design.mymyny320dj3xb'])
+  expect(tab.readDraft('token-bucket')?.text).toContain('// Refill first')
+  expect(tab.useMyDesigns.getState()).toMatchObject({ designs: [{ design }], hasUnreadable: false })
+})
+
 const historyEntries = [
   state1_0_0,
   state1_1_0,
@@ -254,6 +263,7 @@ const historyEntries = [
   state1_6_0,
   state1_7_0,
   state1_8_0,
+  state1_10_0,
 ]
   .flatMap(({ sessionStorage }) => Object.entries<string>(sessionStorage))
   .filter(([key]) => key.startsWith('faultline.entry.'))
