@@ -42,7 +42,7 @@ async function buildTarget({ folder, configFile, content }: (typeof TARGETS)[num
   // The archive of an earlier build must not be taken for this one's.
   if (folder === 'dist') rmSync(zipFile, { force: true })
   const { build } = await import('vite')
-  // tsx loads the configuration. Vite would bundle it, along with every pattern that the registry can import.
+  // Node loads the configuration. Vite would bundle it, along with every pattern that the registry can import.
   await build({
     root,
     configFile: join(root, configFile),

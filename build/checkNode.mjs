@@ -1,24 +1,14 @@
-// Exits with advice unless this version of Node is in the range of package.json, which is that of Vite. Outside it, npm
-// skips the bundler's native binding, and the build fails with an obscure error. This file must run on old versions too.
+// Exits with advice if this version of Node is older than package.json requires, since the errors that would follow are
+// obscure. This file must run on old versions too.
 import { readFileSync } from 'node:fs'
 
 const { engines } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'))
-const [major, minor] = process.versions.node.split('.').map(Number)
+const required = Number(engines.node.replace('>=', ''))
 
-// Each alternative is ^MAJOR.MINOR.0 or >=MAJOR.MINOR.0.
-const alternatives = engines.node.split('||').map((range) => {
-  const [minMajor, minMinor] = range.match(/\d+/g).map(Number)
-  const hasLaterMajors = range.includes('>=')
-  return {
-    isMet: major === minMajor ? minor >= minMinor : hasLaterMajors && major > minMajor,
-    text: `${minMajor}.${minMinor} or ${hasLaterMajors ? 'newer' : `a later ${minMajor}.x`}`,
-  }
-})
-
-if (!alternatives.some(({ isMet }) => isMet)) {
+if (Number.parseInt(process.versions.node, 10) < required) {
   console.error(
-    `Faultline needs Node.js ${alternatives.map(({ text }) => text).join(', or ')}, but you are running ${process.versions.node}. ` +
-      'Install the current long-term support (LTS) release from https://nodejs.org, then run `npm ci` again.',
+    `Faultline needs Node.js ${required} or newer, but you are running ${process.versions.node}. ` +
+      'Install it from https://nodejs.org, then try again.',
   )
   process.exit(1)
 }

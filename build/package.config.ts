@@ -20,7 +20,7 @@ export default defineConfig({
     ssr: true,
     ssrEmitAssets: true,
     outDir: 'lib',
-    target: 'node20.19',
+    target: 'node26',
     rolldownOptions: {
       input: { faultline: 'src/cli/faultline.ts', index: 'src/api/index.ts' },
       output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },

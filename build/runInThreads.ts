@@ -10,7 +10,6 @@ export async function runInThreads<Result>(script: string, inputs: readonly unkn
   const name = basename(script, '.ts')
   const outDir = join(root, '.cache', name)
   await build({ root, configFile: false, publicDir: false, logLevel: 'error', build: { ssr: script, outDir } })
-  // The bundle needs no TypeScript loader.
-  const threads = inputs.map((workerData) => new Worker(join(outDir, `${name}.js`), { workerData, execArgv: [] }))
+  const threads = inputs.map((workerData) => new Worker(join(outDir, `${name}.js`), { workerData }))
   return (await Promise.all(threads.map(nextMessage))) as Result[]
 }

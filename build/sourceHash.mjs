@@ -1,4 +1,4 @@
-// Tells whether a build is up to date. It is plain JavaScript, so that start.mjs can ask without a TypeScript loader.
+// Tells whether a build is up to date.
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'

@@ -72,5 +72,4 @@ function installClock(): void {
   })
 }
 
-/** tsx wraps named functions in calls to `__name`, which the page does not have. */
-export const CLOCK_SCRIPT = `{ const __name = (value) => value; (${installClock})() }`
+export const CLOCK_SCRIPT = `(${installClock})()`

@@ -19,7 +19,6 @@ import { once } from 'node:events'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import { delimiter, join, relative } from 'node:path'
-import { tsImport } from 'tsx/esm/api'
 
 const root = join(import.meta.dirname, '..')
 const reportDir = join(tmpdir(), `faultline-tests-${process.pid}`)
@@ -82,7 +81,7 @@ const SHARED_TESTS = ['markup', 'requestLabels', 'requests', 'revision', 'typedL
 
 /** The stages for one pattern. Lint comes last, because an author cares about behaviour before formatting. */
 const patternStages = (id) => ({
-  shape: { command: `node --import tsx tests/patterns/checkShape.ts ${id}` },
+  shape: { command: `node --import ./build/setUpNode.mjs tests/patterns/checkShape.ts ${id}` },
   types: allStages.types,
   unit: { command: `${vitest('unit')} src/patterns/${id}/`, count: countVitest },
   shared: { command: `${vitest('shared')} ${SHARED_TESTS} --testNamePattern ${id}`, count: countSelected },
@@ -95,10 +94,14 @@ const DRAFT_HELP = ' Fix the protocol, or narrow the claim’s `tolerates` to th
 /** A draft has no tests of its own, so its claim gets more random runs, whose result its author wants to read. */
 const draftStages = (id) => ({
   types: allStages.types,
-  situation: { command: `node --import tsx tests/patterns/checkDraft.ts ${id}`, showsOutput: true },
+  situation: { command: `node --import ./build/setUpNode.mjs tests/patterns/checkDraft.ts ${id}`, showsOutput: true },
   claims: { command: `npm run -s sim -- check ${id} --runs 200`, showsOutput: true, help: DRAFT_HELP },
   lint: { ...allStages.lint, command: `biome check --error-on-warnings src/drafts/${id}` },
-  search: { command: `node --import tsx tests/patterns/searchDraft.ts ${id}`, showsOutput: true, help: DRAFT_HELP },
+  search: {
+    command: `node --import ./build/setUpNode.mjs tests/patterns/searchDraft.ts ${id}`,
+    showsOutput: true,
+    help: DRAFT_HELP,
+  },
 })
 
 /** The stages for the tests of one subject. A runner that is given no file would run them all, so it is left out. */
@@ -190,7 +193,7 @@ async function selectStages([first, ...others]) {
 }
 
 async function stagesOfSubject(words) {
-  const { findSubject, findTests } = await tsImport('./tools/subjects.ts', import.meta.url)
+  const { findSubject, findTests } = await import('./tools/subjects.ts')
   try {
     const tests = findTests(findSubject(words))
     const { own, shared, browser } = tests
@@ -202,7 +205,7 @@ async function stagesOfSubject(words) {
 }
 
 async function stagesOfChanges() {
-  const { findAffected, listChangedFiles } = await tsImport('./tools/changed.ts', import.meta.url)
+  const { findAffected, listChangedFiles } = await import('./tools/changed.ts')
   const files = listChangedFiles(root)
   const affected = findAffected(files)
   if (affected === 'everything') {
@@ -222,13 +225,13 @@ async function stagesOfChanges() {
 }
 
 async function stagesOfPattern(id) {
-  const { patternFolders } = await tsImport('./patterns/shape/folder.ts', import.meta.url)
+  const { patternFolders } = await import('./patterns/shape/folder.ts')
   const ids = patternFolders()
   if (ids.includes(id)) return patternStages(id)
-  const { drafts } = await tsImport('../src/drafts/drafts.ts', import.meta.url)
+  const { drafts } = await import('../src/drafts/drafts.ts')
   const draftIds = drafts.map((draft) => draft.id)
   if (draftIds.includes(id)) return draftStages(id)
-  const { unknownName } = await tsImport('../src/sim/interventions/syntax/unknownName.ts', import.meta.url)
+  const { unknownName } = await import('../src/sim/interventions/syntax/unknownName.ts')
   exitWithError(
     `${unknownName({ en: 'pattern', fr: 'de pattern' }, id, [...ids, ...draftIds]).en} To start one, run \`npm run new-pattern -- ID --draft\`.`,
   )

@@ -24,7 +24,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: lts/*
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm test -- ${{ matrix.stages }}
@@ -41,7 +41,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: lts/*
+          node-version: 26
           cache: npm
       # The address is empty if Pages is off or publishes a branch. actions/configure-pages would report an error.
       - name: Look up the Pages address

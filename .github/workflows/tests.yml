@@ -12,21 +12,19 @@ permissions:
 
 jobs:
   test:
-    name: ${{ matrix.stages }} stages, Node ${{ matrix.node }}
+    name: ${{ matrix.stages }} stages
     # Not `ubuntu-latest`, because the names of the WebKit packages depend on the release.
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        # The oldest supported release, and the current long-term one.
-        node: ["20", "lts/*"]
         stages: [quick, slow]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm ci
       - name: Install Chromium, WebKit, ffmpeg, eSpeak NG and Poppler

@@ -15,7 +15,7 @@ function spawnCli(
   maxOutputBytes = Number.POSITIVE_INFINITY,
 ) {
   return new Promise<{ code: number | null; out: string; err: string }>((resolve) => {
-    const child = spawn(process.execPath, ['--import', 'tsx', 'src/cli/main.ts', ...args], {
+    const child = spawn(process.execPath, ['--import', './build/setUpNode.mjs', 'src/cli/main.ts', ...args], {
       cwd: root,
       env: { ...process.env, LC_ALL: 'C', ...env },
     })

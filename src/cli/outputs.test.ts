@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 
-const NODE = [process.execPath, '--import', import.meta.resolve('tsx')]
+const NODE = [process.execPath, '--import', resolve('build/setUpNode.mjs')]
 const SCRIPTS = { faultline: resolve('src/cli/main.ts'), record: resolve('record/main.ts') }
 const LINK = '#/leader-election?challenge=two-leaders&do=partition+n1,n2+%7C+n3,n4,n5+at+1s&end'
 const ASSIGNED = '--challenge leader-election/two-leaders'
@@ -40,8 +40,7 @@ function createFolder(files: Readonly<Record<string, string>> = FILES) {
     /** Runs a line of Bash, in which `faultline` and `record` are commands. */
     shell: (line: string) =>
       new Promise<{ code: unknown; out: string; err: string }>((done) => {
-        // Under a limit on the size of files, tsx would cache truncated modules.
-        const env = { ...process.env, LC_ALL: 'C', ...(line.includes('ulimit') && { TSX_DISABLE_CACHE: '1' }) }
+        const env = { ...process.env, LC_ALL: 'C' }
         const script = [...functions, 'set -o pipefail', line].join('\n')
         execFile('bash', ['-c', script], { cwd: folder, env }, (error, out, err) =>
           done({ code: error?.code ?? 0, out, err }),

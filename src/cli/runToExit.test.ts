@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 function runProcess(body: string) {
   const script = `import { runToExit } from ${JSON.stringify(new URL('runToExit.ts', import.meta.url))}
     await runToExit((async () => { ${body} })(), { language: 'en', err: (text) => process.stderr.write(text) })`
-  const args = ['--import', 'tsx', '--input-type=module', '--eval', script]
+  const args = ['--input-type=module', '--eval', script]
   return spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 120_000 })
 }
 

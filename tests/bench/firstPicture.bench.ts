@@ -41,8 +41,6 @@ export async function measure({ against, pattern = ['consensus'] }: Options): Pr
 async function visit(browser: Browser, site: string, hash: string): Promise<Visit> {
   const link = await startSlowLink(site, CONNECTION)
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en', serviceWorkers: 'block' })
-  // tsx wraps functions in this helper, which the page lacks.
-  await page.addInitScript('globalThis.__name = (fn) => fn')
   await page.goto(link.url + hash, { waitUntil: 'commit' })
   const times = await page.evaluate(watchPicture)
   const kB = link.bytesSent() / 1000

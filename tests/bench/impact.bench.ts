@@ -71,8 +71,6 @@ async function yourTurnLinkOf(id: string): Promise<string> {
 async function crashAndPlay(browser: Browser, url: string): Promise<Sample> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en', serviceWorkers: 'block' })
   page.setDefaultTimeout(TIMEOUT_MS)
-  // tsx wraps functions in this helper, which the page lacks.
-  await page.addInitScript('globalThis.__name = (fn) => fn')
   await page.goto(url)
   await selectFirstNode(page)
   await page.getByRole('region', { name: 'Playback' }).getByRole('button', { name: 'Play', exact: true }).click()

@@ -38,9 +38,6 @@ function summarize(action: string, times: readonly number[]): object {
 async function newPage(browser: Browser): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, locale: 'en', serviceWorkers: 'block' })
   page.setDefaultTimeout(WAIT_OPTIONS.timeout)
-  // Define a no-op `__name`. tsx wraps functions in that helper, so functions passed to `evaluate` would otherwise fail
-  // in the page.
-  await page.addInitScript('globalThis.__name = (fn) => fn')
   return page
 }
 

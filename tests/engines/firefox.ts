@@ -118,7 +118,7 @@ function createMarionetteClient(socket: Socket): Call {
     for (const [id, resolveCall] of pending)
       resolveCall([1, id, { error: 'closed', message: 'Firefox has exited' }, null])
   })
-  socket.on('data', (data) => {
+  socket.on('data', (data: Buffer) => {
     received = Buffer.concat([received, data])
     for (;;) {
       const start = received.indexOf(':') + 1

@@ -45,7 +45,7 @@ beforeAll(() => {
 afterAll(() => rmSync(copy, { recursive: true }))
 
 test('the new pattern is complete and registered', () => {
-  expectSuccess(`node --import tsx tests/patterns/checkShape.ts ${ID}`)
+  expectSuccess(`node tests/patterns/checkShape.ts ${ID}`)
 })
 
 test('its own tests pass, and so do those that go through every pattern', () => {
@@ -87,8 +87,8 @@ test('the same id is refused the second time', () => {
 
 describe('the new draft', () => {
   const protocol = `src/drafts/${DRAFT}/protocol.ts`
-  const checkDraft = `node --import tsx tests/patterns/checkDraft.ts ${DRAFT}`
-  const searchDraft = `node --import tsx tests/patterns/searchDraft.ts ${DRAFT}`
+  const checkDraft = `node tests/patterns/checkDraft.ts ${DRAFT}`
+  const searchDraft = `node tests/patterns/searchDraft.ts ${DRAFT}`
   const explore = `npm run -s sim -- explore ${DRAFT} --claim increasing-tickets --budget 50`
   const sweep = `npm run -s sim -- check ${DRAFT} --runs 50`
 
@@ -137,7 +137,7 @@ describe('the new draft', () => {
   })
 
   test.each(['vite.config.ts', 'build/package.config.ts'])('is left out of the build by %s', (config) => {
-    const script = `node --import tsx tests/starter/bundleLoader.ts ${config}`
+    const script = `node tests/starter/bundleLoader.ts ${config}`
     const modules = expectSuccess(script)
     expect(modules).toContain('src/patterns/registry.ts')
     expect(modules).not.toContain(`src/drafts/${DRAFT}`)

@@ -6,7 +6,7 @@ import { findBareTexts } from './bareText.ts'
 const ROOT = join(import.meta.dirname, '../..')
 
 test('a text that can change is the only child of its element', { tags: 'long' }, () => {
-  const found = findBareTexts(ROOT, 'tsconfig.rest.json', /\/src\/(app|view)\/.*(?<!\.test)\.tsx$/)
+  const found = findBareTexts(ROOT, 'tsconfig.page.json', /\/src\/(app|view)\/.*(?<!\.test)\.tsx$/)
   expect(found, 'Wrap each in a <span>, or join it with its neighbours into one text.').toEqual([])
 })
 

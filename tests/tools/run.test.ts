@@ -1,8 +1,8 @@
 // Runs tests/run.mjs in a folder whose path has a space, as a home folder often has on Windows, with a stand-in for Vitest.
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 
 /** Reports one failed test or, if it is asked for no report, prints what it was given. */
@@ -29,7 +29,6 @@ test.skipIf(process.platform === 'win32')(
     for (const file of ['package.json', 'tests/run.mjs', 'build/checkNode.mjs', 'build/withEnv.mjs'])
       cpSync(file, join(root, file))
     mkdirSync(join(root, 'node_modules/.bin'), { recursive: true })
-    symlinkSync(resolve('node_modules/tsx'), join(root, 'node_modules/tsx'))
     writeFileSync(join(root, 'node_modules/.bin/vitest'), VITEST, { mode: 0o755 })
     const run = (command: string, variables = {}) => {
       const env = { PATH: process.env.PATH, TMPDIR: root, ...variables }

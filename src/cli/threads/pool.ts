@@ -58,10 +58,6 @@ function createWorkerRunner(): Runner<Job, unknown> {
 }
 
 // Starts a worker thread. build/threads.ts finds this exact `new URL(…)` expression and points it at the built file.
-// When running from source, the thread has to register tsx itself, because it does not inherit the loader.
 export function startThread(): Worker {
-  const file = new URL('./thread.ts', import.meta.url)
-  if (!file.pathname.endsWith('.ts')) return new Worker(file)
-  const source = `import('tsx/esm/api').then(({ register }) => { register(); return import(${JSON.stringify(file.href)}) })`
-  return new Worker(source, { eval: true })
+  return new Worker(new URL('./thread.ts', import.meta.url))
 }

@@ -73,7 +73,7 @@ test('a runner that is never closed does not keep the process alive', () => {
     import { createThreadRunner } from ${JSON.stringify(new URL('threadRunner.ts', import.meta.url))}
     const runner = createThreadRunner(() => new Worker(${JSON.stringify(THREAD)}, { eval: true, execArgv: [] }))
     for (const _ of [1, 2]) console.log(await runner.run(${JSON.stringify(REPLY)}))`
-  const args = ['--import', 'tsx', '--input-type=module', '--eval', script]
+  const args = ['--input-type=module', '--eval', script]
   expect(spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 120_000 })).toMatchObject({
     status: 0,
     stdout: 'done\ndone\n',

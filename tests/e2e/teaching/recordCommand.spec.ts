@@ -22,7 +22,7 @@ test.beforeAll(requireMediaPrograms)
 
 function startRecorder(args: readonly string[], env = {}) {
   const browser = { FAULTLINE_CHROMIUM: process.env.FAULTLINE_CHROMIUM_FOUND }
-  const command = ['--import', 'tsx', 'record/main.ts', ...args]
+  const command = ['--import', './build/setUpNode.mjs', 'record/main.ts', ...args]
   return spawn(process.execPath, command, { env: { ...process.env, ...browser, ...env } })
 }
 

@@ -24,7 +24,7 @@ export async function openCheckout(folder: string): Promise<Checkout> {
   for (const [path, why] of REQUIREMENTS) if (!existsSync(join(folder, path))) throw unusable(why)
   const child = fork(join(import.meta.dirname, 'answerCases.ts'), {
     cwd: folder,
-    execArgv: ['--import', 'tsx'],
+    execArgv: ['--import', new URL('../../../build/setUpNode.mjs', import.meta.url).href],
     stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
   })
   let errors = ''
