@@ -2,7 +2,6 @@
 // outputs causes a UsageError.
 import { join, relative, sep } from 'node:path'
 import { type Folder, isClutter, loadFolder, toEntry } from '../marking/reading/folder.ts'
-import type { InputFile } from '../marking/reading/inputFile.ts'
 import { decodeText } from '../runs/files/decodeText.ts'
 import { overSizeLimit } from '../runs/files/fileErrorTexts.ts'
 import { FILE_READ_MAX } from '../runs/files/runFile.ts'
@@ -56,7 +55,7 @@ function toPaths(folder: string, names: readonly string[]): string[] {
 }
 
 /** Opens a class's file, or reads the useful files of a folder. */
-export async function openFileOrFolder(path: string, io: Io): Promise<InputFile | Folder> {
+export async function openFileOrFolder(path: string, io: Io): Promise<File | Folder> {
   const files = listFiles(path, io)
   if (files[0] === path)
     return io.openFile(path).catch((error: unknown) => {

@@ -1,5 +1,4 @@
 // The interface through which commands reach the outside world, so that tests can replace it.
-import type { InputFile } from '../marking/reading/inputFile.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 
 export type Chunks = Iterable<string | Uint8Array> | AsyncIterable<Uint8Array>
@@ -14,7 +13,7 @@ export interface Io {
    */
   readFile(path: string, maxBytes: number): Uint8Array
   /** Opens a file that may be too large to hold in memory. */
-  openFile(path: string): Promise<InputFile>
+  openFile(path: string): Promise<File>
   /** Returns the names in a folder, or null if the path is a file. */
   readFolder(path: string): readonly string[] | null
   /** Returns the same text for all the paths of one file, even if it does not exist yet, or null for a pipe or a device. */

@@ -4,7 +4,6 @@ import { availableParallelism } from 'node:os'
 import { dirname } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { isatty } from 'node:tty'
-import type { InputFile } from '../marking/reading/inputFile.ts'
 import { outputFailed } from './fileErrors.ts'
 import { type Chunks, errorCodeOf, type Io, printToStderr } from './io.ts'
 import { realPathOf, replaceFile } from './replaceFile.ts'
@@ -47,13 +46,10 @@ function readFile(path: string, maxBytes: number): Uint8Array {
   return Buffer.concat(blocks)
 }
 
-async function openFile(path: string): Promise<InputFile> {
+async function openFile(path: string): Promise<File> {
   fs.accessSync(path, fs.constants.R_OK)
-  const stats = fs.statSync(path)
-  if (stats.isFile()) return { name: path, size: stats.size, blob: await fs.openAsBlob(path) }
   // A pipe cannot be read in pieces.
-  const blob = new Blob([fs.readFileSync(path)])
-  return { name: path, size: blob.size, blob }
+  return new File([fs.statSync(path).isFile() ? await fs.openAsBlob(path) : fs.readFileSync(path)], path)
 }
 
 /** Leaves out named pipes, because reading one waits for a writer. */

@@ -39,10 +39,7 @@ export async function runCommand(
       err += text
     },
     readFile,
-    openFile: async (name) => {
-      const blob = new Blob([Buffer.from(readFile(name))])
-      return { name, size: blob.size, blob }
-    },
+    openFile: async (name) => new File([Buffer.from(readFile(name))], name),
     readFolder: (path) => {
       if (path in files) return null
       const inside = Object.keys(files).filter((file) => file.startsWith(`${path}/`))

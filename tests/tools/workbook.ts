@@ -1,6 +1,5 @@
 // Builds small Excel workbooks for tests, with shared strings and hyperlinks stored as Excel stores them.
 import { strToU8, zipSync } from 'fflate'
-import type { InputFile } from '../../src/marking/reading/inputFile.ts'
 
 /** `number` is written as it is, with an optional number format. `hyperlink` is a link behind the text, and `formula` a formula that displays it. */
 export type Cell =
@@ -49,9 +48,8 @@ export function buildArchive(files: Readonly<Record<string, string>>): Uint8Arra
   return zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)])))
 }
 
-export function toInputFile(name: string, content: Uint8Array | string): InputFile {
-  const blob = new Blob([Buffer.from(content)])
-  return { name, size: blob.size, blob }
+export function toInputFile(name: string, content: Uint8Array | string): File {
+  return new File([Buffer.from(content)], name)
 }
 
 function buildSheet(rows: readonly (readonly Cell[])[], strings: string[], formats: string[]) {

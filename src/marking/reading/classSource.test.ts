@@ -129,7 +129,9 @@ describe('limits', () => {
     ['class.csv', 50_000_001, 'Name,Link', '“class.csv” is too large: the limit for such a file is 50 MB'],
     ['class.zip', 2_000_000_001, 'PK\x03\x04', '“class.zip” is too large: the limit for such a file is 2,000 MB'],
   ])('%s is refused by its size', async (name, size, start, message) => {
-    await expect(toClassSource([{ ...toInputFile(name, start), size }])).rejects.toThrow(message)
+    // The pieces share their memory.
+    const padding = new Blob(Array(2001).fill(new Blob([new Uint8Array(1_000_000)])))
+    await expect(toClassSource([new File([start, padding.slice(start.length, size)], name)])).rejects.toThrow(message)
   })
 
   test('a class whose texts are too large together is refused, with the limit', async () => {

@@ -5,7 +5,7 @@ import { InputError } from '../inputError.ts'
 import * as texts from '../texts.ts'
 import { type ClassFile, type FileChoice, NO_TABLE, readClassFile } from './classFile.ts'
 import { type Folder, loadFolder } from './folder.ts'
-import { type InputFile, type NamedBytes, readStart, readWhole } from './inputFile.ts'
+import { type NamedBytes, readStart, readWhole } from './inputFile.ts'
 import { type FolderSubmission, joinWorksheet } from './joinWorksheet.ts'
 import { doubtAttachments } from './rowDoubts.ts'
 import { readStudentFiles } from './studentFiles.ts'
@@ -29,18 +29,18 @@ const DOCUMENT_PART = /^(?:xl\/workbook\.xml|\[Content_Types\]\.xml|mimetype)$/
 const TABLE_FILE = /\.(?:[ct]sv|xlsx?|ods)$/i
 
 /** Reads the inputs, and tells them apart. Rejects with an InputError if one is too large, or two are of a kind. */
-export async function toClassSource(inputs: readonly (InputFile | Folder)[]): Promise<ClassSource> {
-  const loaded = await Promise.all(inputs.map((input) => ('blob' in input ? loadFile(input) : input)))
+export async function toClassSource(inputs: readonly (File | Folder)[]): Promise<ClassSource> {
+  const loaded = await Promise.all(inputs.map((input) => ('files' in input ? input : loadFile(input))))
   const [table, ...otherTables] = loaded.filter((input) => 'bytes' in input)
   const [folder, ...otherFolders] = loaded.filter((input) => 'files' in input)
   if (otherTables.length > 0 || otherFolders.length > 0) throw new InputError(texts.tooManyInputs)
   return { ...(table && { table }), ...(folder && { folder }) }
 }
 
-async function loadFile(file: InputFile): Promise<NamedBytes | Folder> {
+async function loadFile(file: File): Promise<NamedBytes | Folder> {
   if (isZip(await readStart(file))) {
     if (file.size > MAX_ARCHIVE_BYTES) throw new InputError(overSizeLimit(file.name, MAX_ARCHIVE_BYTES))
-    const entries = await listZip(file.blob)
+    const entries = await listZip(file)
     if (!entries.some(({ path }) => DOCUMENT_PART.test(path))) return loadFolder(file.name, entries)
   }
   return { name: file.name, bytes: await readWhole(file, MAX_TABLE_BYTES) }

@@ -2,7 +2,7 @@
 // large or of no use for marking is listed by name and never loaded, and each student has a limit of their own.
 import { InputError } from '../inputError.ts'
 import * as texts from '../texts.ts'
-import type { FolderFile, InputFile } from './inputFile.ts'
+import type { FolderFile } from './inputFile.ts'
 import { sortByStudent } from './studentFolders.ts'
 import { isZip, listZip, type ZipEntry } from './unzip.ts'
 
@@ -34,11 +34,11 @@ export function isClutter(name: string): boolean {
 }
 
 /** Presents a file of a folder like one of an archive. `file` is null if it could not be opened. */
-export function toEntry(path: string, file: InputFile | null): ZipEntry {
+export function toEntry(path: string, file: File | null): ZipEntry {
   return {
     path,
     size: file?.size ?? Number.POSITIVE_INFINITY,
-    read: async (onChunk) => onChunk(new Uint8Array((await file?.blob.arrayBuffer()) ?? [])),
+    read: async (onChunk) => onChunk(new Uint8Array((await file?.arrayBuffer()) ?? [])),
   }
 }
 

@@ -3,14 +3,6 @@ import { overSizeLimit } from '../../runs/files/fileErrorTexts.ts'
 import { InputError } from '../inputError.ts'
 import * as texts from '../texts.ts'
 
-/** A file that is not read yet. */
-export interface InputFile {
-  readonly name: string
-  /** In bytes. Node 20 gives a wrong size for a blob of over 4 GB. */
-  readonly size: number
-  readonly blob: Blob
-}
-
 export interface NamedBytes {
   readonly name: string
   readonly bytes: Uint8Array
@@ -26,12 +18,16 @@ export interface FolderFile {
 }
 
 /** Returns enough of a file to tell its kind. */
-export function readStart({ blob, ...file }: InputFile): Promise<Uint8Array> {
-  return readWhole({ ...file, blob: blob.slice(0, 100) }, Number.POSITIVE_INFINITY)
+export function readStart(file: File): Promise<Uint8Array> {
+  return readBytes(file.slice(0, 100))
 }
 
-export async function readWhole({ name, size, blob }: InputFile, maxBytes: number): Promise<Uint8Array> {
-  if (size > maxBytes) throw new InputError(overSizeLimit(name, maxBytes))
+export async function readWhole(file: File, maxBytes: number): Promise<Uint8Array> {
+  if (file.size > maxBytes) throw new InputError(overSizeLimit(file.name, maxBytes))
+  return readBytes(file)
+}
+
+async function readBytes(blob: Blob): Promise<Uint8Array> {
   const buffer = await blob.arrayBuffer().catch(() => null)
   if (!buffer) throw new InputError(texts.unreadableFile)
   return new Uint8Array(buffer)

@@ -1,4 +1,4 @@
-// Converts between bytes and base64. Node 20 and our oldest browsers have no `Uint8Array.toBase64`.
+// Converts between bytes and base64. Our oldest browsers have no `Uint8Array.toBase64`.
 
 /** Well below the number of arguments that a call can take. */
 const BLOCK_BYTES = 8192

@@ -18,6 +18,5 @@ export function decodeText(bytes: Uint8Array): { readonly text: string } | { rea
 export function decodeClassText(bytes: Uint8Array): { readonly text: string; readonly isGuessed: boolean } {
   const decoded = decodeText(bytes)
   if ('text' in decoded) return { text: decoded.text, isGuessed: false }
-  // Without `stream`, some versions of Node decode Windows-1252 as Latin-1, which has no œ.
-  return { text: new TextDecoder('windows-1252').decode(bytes, { stream: true }), isGuessed: true }
+  return { text: new TextDecoder('windows-1252').decode(bytes), isGuessed: true }
 }

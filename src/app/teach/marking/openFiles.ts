@@ -5,7 +5,7 @@ import { type MarkingWork, readMarkingFile } from '../../../marking/markingFile.
 import type { ClassFile } from '../../../marking/reading/classFile.ts'
 import { type ClassSource, readClass, toClassSource } from '../../../marking/reading/classSource.ts'
 import { loadFolder, toEntry } from '../../../marking/reading/folder.ts'
-import { type InputFile, readStart, readWhole } from '../../../marking/reading/inputFile.ts'
+import { readStart, readWhole } from '../../../marking/reading/inputFile.ts'
 import { isWorksheet } from '../../../marking/reading/worksheet.ts'
 import * as texts from '../../../marking/texts.ts'
 import { isMarkingFile } from '../../../runs/files/isMarkingFile.ts'
@@ -16,27 +16,27 @@ const MAX_MARKING_FILE_BYTES = 500_000_000
 
 /** Opens a class or a saved marking. */
 export function openFiles(files: readonly File[]): Promise<void> {
-  return attempt(() => prepareToOpen(files.map(toInput)))
+  return attempt(() => prepareToOpen(files))
 }
 
 /** `files` are those of one folder, as a directory picker lists them. */
 export function openFolder(files: readonly File[]): Promise<void> {
   return attempt(async () => {
     const [name = ''] = files[0]?.webkitRelativePath.split('/') ?? []
-    const entries = files.map((file) => toEntry(file.webkitRelativePath.slice(name.length + 1), toInput(file)))
+    const entries = files.map((file) => toEntry(file.webkitRelativePath.slice(name.length + 1), file))
     return prepareToReplace(startWork({ folder: await loadFolder(name, entries) }))
   })
 }
 
 /** Adds Moodle's worksheet or archive to the open class, or replaces the one that it has. The marking is kept. */
 export function addFiles(files: readonly File[]): Promise<void> {
-  return attempt(() => prepareToAdd(files.map(toInput)))
+  return attempt(() => prepareToAdd(files))
 }
 
 /** A dropped file is added to the open class if it is that class's other download from Moodle, or a newer worksheet. */
 export function openDroppedFile(file: File): Promise<void> {
   return attempt(async () => {
-    const inputs = [toInput(file)]
+    const inputs = [file]
     const { source } = useMarking.getState()
     const isIncomplete = source && !(source.table && source.folder)
     return isIncomplete ? prepareToAdd(inputs).catch(() => prepareToOpen(inputs)) : prepareToOpen(inputs)
@@ -55,7 +55,7 @@ async function attempt(prepare: () => Promise<Action>): Promise<void> {
   if (id === latestAttempt) action()
 }
 
-async function prepareToOpen(inputs: readonly InputFile[]): Promise<Action> {
+async function prepareToOpen(inputs: readonly File[]): Promise<Action> {
   const saved = inputs[(await Promise.all(inputs.map(readStart))).findIndex(isMarkingFile)]
   if (saved && inputs.length > 1) throw new InputError(texts.tooManyInputs)
   if (saved) return prepareToReplace(readMarkingFile(await readWhole(saved, MAX_MARKING_FILE_BYTES)))
@@ -70,7 +70,7 @@ async function prepareToReplace(work: MarkingWork): Promise<Action> {
   return () => replaceWork(work)
 }
 
-async function prepareToAdd(inputs: readonly InputFile[]): Promise<Action> {
+async function prepareToAdd(inputs: readonly File[]): Promise<Action> {
   const open = useMarking.getState()
   const added = await toClassSource(inputs)
   const source = { ...open.source, ...added }
@@ -94,8 +94,4 @@ function requireSameAssignment(newer: ClassFile, older: ClassFile | null): void 
 
 function startWork(source: ClassSource): MarkingWork {
   return { source, choice: {}, assigned: [], typedPoints: {}, missingAsZero: false, adjustments: {} }
-}
-
-function toInput(file: File): InputFile {
-  return { name: file.name, size: file.size, blob: file }
 }
