@@ -42,8 +42,8 @@ export const LAYERS: readonly Layer[] = [
     packages: ['xstate', 'zod', 'yaml', '@dagrejs/dagre', 'd3-array', 'entities/decode'],
     avoids: [A_PATTERN, 'exercises/', 'sandbox/'],
   },
-  { path: 'runs/', packages: ['fast-check', 'd3-dsv'], avoids: [A_PATTERN] },
-  { path: 'search/', packages: ['fast-check'], avoids: [A_PATTERN] },
+  { path: 'runs/', packages: ['d3-dsv'], avoids: [A_PATTERN] },
+  { path: 'search/', avoids: [A_PATTERN] },
   { path: 'weakPoints/', avoids: [A_PATTERN, 'search/'] },
   { path: 'impact/', avoids: PATTERN_CODE },
   {

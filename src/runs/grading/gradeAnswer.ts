@@ -8,6 +8,7 @@ import type { RunResult } from './judgeRun.ts'
 import { type LoadedAnswer, loadAnswer } from './loadAnswer.ts'
 import { requirementsBrokenBy, requirementsJudgedBy } from './mark.ts'
 import { playScenario } from './playScenario.ts'
+import { shrinkFailure } from './shrinkFailure.ts'
 
 /** A check that has failed stops after this many trace events, so that a chatty wrong answer is still graded quickly. */
 const EVENTS_AFTER_FAILURE_MAX = 50_000
@@ -74,8 +75,6 @@ async function shrinkNewFailures(
   const kept: CheckFailure[] = []
   for (const failure of failures) {
     if (kept.length > 0 && breachesOf(loaded.exercise, failure).every((breach) => known.has(breach))) continue
-    // The shrinker brings in fast-check, which a passing answer does not need.
-    const { shrinkFailure } = await import('./shrinkFailure.ts')
     const shrunk = await shrinkFailure(loaded, failure, SHRINKING_REPLAYS[kept.length] ?? 0)
     kept.push(shrunk)
     for (const breach of breachesOf(loaded.exercise, shrunk)) known.add(breach)

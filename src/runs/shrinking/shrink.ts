@@ -1,7 +1,6 @@
 // Shrinks a run that violates a claim: first to fewer interventions (called lines, after their text form), then to
-// simpler ones with earlier times and rounder numbers. fast-check proposes the subsets and the numbers, and simplify.ts
-// defines what makes an intervention simpler.
-import { type Arbitrary, asyncProperty, check, integer, subarray } from 'fast-check'
+// simpler ones with earlier times and rounder numbers. simplify.ts defines what makes an intervention simpler.
+// fast-check could do this, but it needs built-ins that our oldest browsers lack.
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { type Intervention, startTime } from '../../sim/intervention.ts'
 import type { Run } from '../../sim/run.ts'
@@ -78,24 +77,20 @@ export async function shrink<Violation extends Timed>(
   }
 }
 
-/** Uses fast-check to shrink `start` for as long as `violates` returns true. */
-async function minimize<T>(values: Arbitrary<T>, start: T, violates: (value: T) => Promise<boolean>): Promise<void> {
-  // fast-check would treat a worker's error as a counterexample, so hide the error from it and rethrow it afterwards.
-  let lastResult = Promise.resolve(true)
-  const property = asyncProperty(values, async (value) => {
-    lastResult = lastResult.then(() => violates(value))
-    return !(await lastResult.catch(() => false))
-  })
-  // The only test case is `start`, which is known to fail, so fast-check goes straight to shrinking it.
-  await check(property, { examples: [[start]], numRuns: 1, seed: 0 })
-  await lastResult
+async function removeLines(shrinker: Shrinker): Promise<void> {
+  const { lines, offer } = shrinker
+  // Make one linear pass first, because the search for a block starts over after each one that it removes.
+  for (const line of lines().toReversed()) await offer(lines().filter((other) => other !== line))
+  let hasRemoved = true
+  while (hasRemoved) hasRemoved = await removeBlock(shrinker)
 }
 
-async function removeLines({ lines, offer }: Shrinker): Promise<void> {
-  // Make one linear pass first, because fast-check starts over after each line that it removes.
-  for (const line of lines().toReversed()) await offer(lines().filter((other) => other !== line))
-  const remaining = [...lines()]
-  await minimize(subarray(remaining), remaining, offer)
+/** Removes consecutive lines, since some can only go together. From each line, it tries all the rest, then half, and so on. */
+async function removeBlock({ lines, offer }: Shrinker): Promise<boolean> {
+  for (let start = 0; start < lines().length; start++)
+    for (let count = lines().length - start; count > 0; count = Math.floor(count / 2))
+      if (await offer(lines().toSpliced(start, count))) return true
+  return false
 }
 
 async function simplifyLines({ lines, offer }: Shrinker): Promise<void> {
@@ -151,17 +146,24 @@ async function minimizeNumber(
 ): Promise<void> {
   for (const step of steps) {
     const min = Math.ceil(minimum / step)
-    const max = Math.ceil(value / step)
-    if (min * step > value) continue
     // `max` stands for the original value, which is known to violate the claim, even if that value is not a multiple of
     // `step`.
-    let isRound = value % step === 0
-    await minimize(integer({ min, max }), max, async (count) => {
-      if (count === max) return true
-      const isViolated = await violates(count * step)
-      isRound ||= isViolated
-      return isViolated
-    })
-    if (isRound) return
+    const max = Math.ceil(value / step)
+    if (min * step > value) continue
+    const lowest = await bisect(min, max, (count) => violates(count * step))
+    if (lowest < max || value % step === 0) return
   }
+}
+
+/** Returns a low integer that violates the claim, as `max` does. It tries `min` first, which often works. */
+async function bisect(min: number, max: number, violates: (value: number) => Promise<boolean>): Promise<number> {
+  if (min === max || (await violates(min))) return min
+  let low = min
+  let high = max
+  while (high - low > 1) {
+    const middle = Math.ceil((low + high) / 2)
+    if (await violates(middle)) high = middle
+    else low = middle
+  }
+  return high
 }
