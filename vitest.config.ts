@@ -21,17 +21,11 @@ const MOCKING = ['src', 'build', 'gallery', 'record', 'tests']
   .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`))
   .filter((file) => /\.test\.tsx?$/.test(file) && /\bvi\.(mock|doMock|resetModules)\(/.test(readFileSync(file, 'utf8')))
 
-/**
- * A module that lists files must not be cached, or it would miss a file that is added later. Vitest knows this, but does
- * not recognize a glob that has a type argument, or an import whose path is a template. Nor must the module that starts
- * threads, which `builtThreads` rewrites only while lib/ is up to date.
- */
+/** The module that starts threads must not be cached, since `builtThreads` rewrites it only while lib/ is up to date. */
 const uncachedModules: Plugin = {
   name: 'uncached-modules',
-  configureVitest({ experimental_defineCacheKeyGenerator }) {
-    experimental_defineCacheKeyGenerator(({ sourceCode }) =>
-      /import\.meta\.glob<|import\(`|function startThread/.test(sourceCode) ? false : '',
-    )
+  configureVitest({ defineCacheKeyGenerator }) {
+    defineCacheKeyGenerator(({ sourceCode }) => (sourceCode.includes('function startThread') ? false : ''))
   },
 }
 
@@ -39,7 +33,7 @@ export default defineConfig({
   plugins: [lesson(), boundImports(), builtThreads(), withoutDrafts(), uncachedModules],
   test: {
     environment: 'node',
-    setupFiles: ['tests/tools/seedProperties.ts'],
+    setupFiles: ['tests/tools/seedProperties.ts', 'tests/tools/freshStorage.ts'],
     // By default Vitest leaves one core idle, which is half of a small machine.
     maxWorkers: availableParallelism(),
     execArgv: [
@@ -60,18 +54,16 @@ export default defineConfig({
         description: 'A slow, further case of what another test covers. Only `test:exhaustive` includes it.',
       },
     ],
-    // Keeps transformed modules on disk, so that each worker and each later run does not transform them again.
-    experimental: { fsModuleCache: true },
     // Generous, so that a busy machine does not fail a test.
     testTimeout: 300_000,
     hookTimeout: 300_000,
     projects: [
       // Sharing modules between files halves the run time. These tests leave no state behind in a module.
-      { extends: true, test: { name: 'shared', isolate: false, include: UNIT, exclude: MOCKING } },
-      { extends: true, test: { name: 'mocking', include: MOCKING } },
-      { extends: true, test: { name: 'boundaries', include: ['tests/boundaries.test.ts'] } },
-      { extends: true, test: { name: 'starter', include: ['tests/starter/*.test.ts'], testTimeout: 900_000 } },
-      { extends: true, test: { name: 'sweep', isolate: false, include: ['tests/sweep/*.test.ts'] } },
+      { test: { name: 'shared', isolate: false, include: UNIT, exclude: MOCKING } },
+      { test: { name: 'mocking', include: MOCKING } },
+      { test: { name: 'boundaries', include: ['tests/boundaries.test.ts'] } },
+      { test: { name: 'starter', include: ['tests/starter/*.test.ts'], testTimeout: 900_000 } },
+      { test: { name: 'sweep', isolate: false, include: ['tests/sweep/*.test.ts'] } },
     ],
   },
 })

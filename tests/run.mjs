@@ -129,7 +129,8 @@ function countVitest({ numPassedTests, numFailedTests, numPendingTests, testResu
 function rerunVitest({ name, assertionResults }) {
   const file = relative(root, name).replaceAll('\\', '/')
   const folder = /^tests\/(package|engines)\//.exec(file)?.[0]
-  const title = assertionResults.find(({ status }) => status === 'failed')?.fullName
+  const failed = assertionResults.find(({ status }) => status === 'failed')
+  const title = failed && [...failed.ancestorTitles, failed.title].join(' > ')
   // A dot stands for each character that is special to a shell or to a regular expression.
   const filter = title ? ` -t "${title.replace(/[^\w ,:]/g, '.')}"` : ''
   return `npx vitest run ${folder ? `--config ${folder}vitest.config.ts ` : ''}${file}${filter}`

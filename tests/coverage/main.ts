@@ -50,7 +50,7 @@ async function measureCoverage(): Promise<FileCoverage[]> {
   const testFilters = folders.includes('pattern-parts')
     ? ['src/patterns/', 'src/pattern-parts/']
     : folders.map((id) => `src/patterns/${id}/`)
-  const vitest = await startVitest('test', testFilters, {
+  const vitest = await startVitest(testFilters, {
     root: ROOT,
     watch: false,
     env: { FAULTLINE_EXHAUSTIVE: '1' },

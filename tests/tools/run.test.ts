@@ -11,7 +11,7 @@ const { mkdirSync, writeFileSync } = require('node:fs')
 const args = process.argv.slice(2)
 const path = args.find((arg) => arg.startsWith('--outputFile.json='))?.split('=')[1]
 if (path) {
-  const assertionResults = [{ status: 'failed', fullName: 'a leader (one) emerges', meta: {} }]
+  const assertionResults = [{ status: 'failed', ancestorTitles: ['Raft'], title: 'a leader (one) emerges', meta: {} }]
   const testResults = [{ name: process.cwd() + '/src/a.test.ts', status: 'failed', assertionResults }]
   mkdirSync(require('node:path').dirname(path), { recursive: true })
   writeFileSync(path, JSON.stringify({ numPassedTests: 0, numFailedTests: 1, numPendingTests: 0, testResults }))
@@ -40,7 +40,7 @@ test.skipIf(process.platform === 'win32')(
 
     expect(command).toMatch(/^node /)
     const rerun = run(command)
-    expect(JSON.parse(rerun.stdout)).toEqual(['1', '7', 'run', 'src/a.test.ts', '-t', 'a leader .one. emerges'])
+    expect(JSON.parse(rerun.stdout)).toEqual(['1', '7', 'run', 'src/a.test.ts', '-t', 'Raft . a leader .one. emerges'])
     expect(rerun.status).toBe(1)
   },
 )
