@@ -18,13 +18,6 @@ updates:
       # These types describe the oldest supported release of Node.
       - dependency-name: "@types/node"
         update-types: ["version-update:semver-major"]
-      # These releases need Node 22. Remove their entries when Node 20 is no longer supported.
-      - dependency-name: knip
-        versions: [">=6.56.0"]
-      - dependency-name: "*vitest*"
-        versions: [">=5.0.0"]
-      - dependency-name: fast-check
-        versions: [">=5.0.0"]
 
   - package-ecosystem: github-actions
     directory: /

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url'
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 
-start()
+void start()
 
 async function start() {
   // Only the repository has src/. The installed package is already built.

@@ -61,6 +61,12 @@ const cases: Record<string, RuleCase> = {
     invalid: importValue('node:fs'),
     valid: importValue('d3-shape'),
   },
+  'a test awaits its promises, or it would pass before it has run': {
+    rule: 'lint/nursery/noFloatingPromises',
+    file: 'src/app/floating.test.ts',
+    invalid: 'async function check() {}\ncheck()\n',
+    valid: 'async function check() {}\nawait check()\n',
+  },
   'relative imports need a file extension': {
     rule: 'lint/correctness/useImportExtensions',
     file: 'src/app/b.ts',

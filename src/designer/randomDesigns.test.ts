@@ -1,6 +1,6 @@
 // Simulates random designs, with every kind of component and policy, under random faults of every kind.
 // @module-tag long
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { defaultRun } from '../pattern-api/initialRuns.ts'
 import { finalStates } from '../pattern-parts/testing/simulate.ts'
@@ -199,7 +199,7 @@ function expectMessagesToBeSettled(trace: readonly TraceEvent[]): void {
   expect(intact([...idsIn('message', 'disk.erased'), ...idsIn('dead', 'disk.synced')])).toEqual(intact(accepted))
 }
 
-test('with timeouts, every request, job and message is accounted for, and the system drains', () => {
+test('with timeouts, every request, job and message is accounted for, and the system drains', async () => {
   const property = fc.property(SEED, (seed) => {
     const { design, randomFaults, simulate } = randomCase(seed, true)
     const { trace } = simulate(randomFaults(0), UNTIL_US)
@@ -215,10 +215,10 @@ test('with timeouts, every request, job and message is accounted for, and the sy
     )
     expect(leftovers).toEqual([])
   })
-  fc.assert(property, { numRuns: 30 })
+  await fc.assert(property, { numRuns: 30 })
 })
 
-test('without timeouts, a request that hangs is accounted for as a failure', () => {
+test('without timeouts, a request that hangs is accounted for as a failure', async () => {
   const property = fc.property(SEED, (seed) => {
     const { design, randomFaults, simulate } = randomCase(seed, false)
     const { trace } = simulate(randomFaults(0), UNTIL_US)
@@ -226,10 +226,10 @@ test('without timeouts, a request that hangs is accounted for as a failure', () 
     expectSuccessesToBeAnswered(trace)
     expectMeasurementsToAddUp(design, trace)
   })
-  fc.assert(property, { numRuns: 10 })
+  await fc.assert(property, { numRuns: 10 })
 })
 
-test('an edited run equals a fresh one', () => {
+test('an edited run equals a fresh one', async () => {
   const untilUs = 2 * BUSY_US
   const property = fc.property(SEED, fc.boolean(), fc.integer({ min: 300, max: 1300 }), (seed, hasTimeouts, editMs) => {
     const { randomFaults, simulate } = randomCase(seed, hasTimeouts)
@@ -243,5 +243,5 @@ test('an edited run equals a fresh one', () => {
     expect(traceHash(edited.trace)).toBe(traceHash(fresh.trace))
     expect(edited.verdicts()).toEqual(fresh.verdicts())
   })
-  fc.assert(property, { numRuns: 20 })
+  await fc.assert(property, { numRuns: 20 })
 })

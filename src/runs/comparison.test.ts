@@ -1,5 +1,5 @@
 // Comparisons: how the twin is derived from the open run, and how a comparison is stored in a link.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { defaultRun, situationRun } from '../pattern-api/initialRuns.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
@@ -103,7 +103,7 @@ describe('a link', () => {
     const interventions = Array.from({ length: count }, (_, at) => ({ kind: 'heal', at }) as const)
     const run = { ...baseRun, interventions }
     await fc.assert(
-      fc.asyncProperty(comparison, async (generated) => {
+      fc.property(comparison, async (generated) => {
         const { hash } = await writeLink(run, toyPattern, { comparison: generated })
         expect(hash.includes('?z=')).toBe(form === 'packed')
         expect(await readLink(hash, load)).toMatchObject({ ok: true, run, comparison: generated })

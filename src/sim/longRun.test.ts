@@ -1,7 +1,7 @@
 // Only part of a long run is held in memory. After any sequence of evictions, resimulations and forks, that part must
 // equal the same part of a trace that was never evicted.
 // @module-tag long
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from './intervention.ts'
 import { SEGMENT_SIZE } from './limits.ts'
@@ -124,7 +124,7 @@ describe('a recording that evicts old events', () => {
     expect(recording.snapshotAt(timeOf(start) / 2).t).toBeLessThanOrEqual(timeOf(start) / 2)
   })
 
-  test('returns the same snapshots as an unbounded recording after any seeks and forks', () => {
+  test('returns the same snapshots as an unbounded recording after any seeks and forks', async () => {
     const references = branches.map((trace) => {
       const reference = createRecording(nodes, Number.POSITIVE_INFINITY)
       reference.append(0, trace)
@@ -135,7 +135,7 @@ describe('a recording that evicts old events', () => {
       { weight: 3, arbitrary: fc.record({ seekTo: fc.integer({ min: 0, max: UNTIL_US }) }) },
       { weight: 1, arbitrary: fc.constant('fork' as const) },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 5, maxLength: 20 }), (steps) => {
         let branch = 0
         const recording = createRecording(nodes, SEGMENT_SIZE)

@@ -1,10 +1,10 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { countIn, EMPTY, entriesIn, lookUp, type PersistentMap, put, without } from './persistentMap.ts'
 
-test('behaves like a Map, and leaves earlier versions unchanged', () => {
+test('behaves like a Map, and leaves earlier versions unchanged', async () => {
   const change = fc.record({ key: fc.nat(200).map(String), value: fc.option(fc.nat(), { nil: undefined }) })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 400 }), (changes) => {
       const model = new Map<string, number>()
       const versions: { readonly map: PersistentMap<number>; readonly copy: Map<string, number> }[] = []

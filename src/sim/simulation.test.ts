@@ -1,6 +1,6 @@
 // Tests the kernel on the toy model: every intervention takes effect, limits stop runs that would hang, and an edited
 // run has the same trace as a fresh one.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type Claim, DISTURBED, exercisedBy, HELD, type Monitor, TOO_EARLY } from './claim.ts'
 import { claimStatusOf } from './replay/claimStatus.ts'
@@ -499,9 +499,9 @@ describe('a run', () => {
     expect(simulation.trace.map(traceLine)).toEqual(simulateLines(lines, settings).map(traceLine))
   })
 
-  it('matches a fresh run after an edit, and keeps the events before the edit', () => {
+  it('matches a fresh run after an edit, and keeps the events before the edit', async () => {
     const subset = fc.subarray(lines)
-    fc.assert(
+    await fc.assert(
       fc.property(subset, subset, fc.integer({ min: 1, max: 1_000_000 }), (before, after, editAtUs) => {
         const simulation = createSimulation(toyRun(before, 1000), toyModel, settings)
         simulation.advance(editAtUs)

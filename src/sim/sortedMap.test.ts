@@ -1,13 +1,13 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { SortedMap } from './sortedMap.ts'
 
 const sorted = (map: ReadonlyMap<number, number>) => [...map].sort(([a], [b]) => a - b)
 
-test('behaves like a sorted Map, and leaves earlier versions unchanged', () => {
+test('behaves like a sorted Map, and leaves earlier versions unchanged', async () => {
   const key = fc.oneof(fc.integer({ min: -20, max: 100 }), fc.maxSafeInteger())
   const change = fc.record({ key, value: fc.option(fc.nat(), { nil: undefined }) })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 200, size: 'max' }), (changes) => {
       const model = new Map<number, number>()
       let map: SortedMap<number> = SortedMap.EMPTY

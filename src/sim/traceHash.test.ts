@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Fragment, JsonHash } from './jsonHash.ts'
 import { simulateLines } from './testing.ts'
@@ -19,8 +19,8 @@ describe('JsonHash', () => {
     expect(hashOf((hash) => hash.addValue(value))).toBe(hashOfText(JSON.stringify(value)))
   }
 
-  it('hashes any value like its JSON text', () => {
-    fc.assert(fc.property(fc.jsonValue({ stringUnit: 'binary' }), expectSameAsText))
+  it('hashes any value like its JSON text', async () => {
+    await fc.assert(fc.property(fc.jsonValue({ stringUnit: 'binary' }), expectSameAsText))
   })
 
   it.each([
@@ -30,8 +30,8 @@ describe('JsonHash', () => {
     ['integer keys', { b: 1, 2: 2, 1: {} }],
   ])('follows JSON’s rules for %s', (_, value) => expectSameAsText(value))
 
-  it('hashes a fragment like its text, whatever precedes it', () => {
-    fc.assert(
+  it('hashes a fragment like its text, whatever precedes it', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), fc.string({ unit: 'binary-ascii' }), (before, text) => {
         const withFragment = hashOf((hash) => {
           hash.addText(before)
@@ -42,14 +42,14 @@ describe('JsonHash', () => {
     )
   })
 
-  it('hashes thousandths like their quotient', () => {
+  it('hashes thousandths like their quotient', async () => {
     const counts = fc.oneof(
       fc.nat(20_000),
       fc.maxSafeInteger(),
       fc.nat().map((count) => count * 100_003),
       fc.double(),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(counts, (count) => {
         expect(hashOf((hash) => hash.addThousandths(count))).toBe(hashOfText(JSON.stringify(count / 1000)))
       }),

@@ -1,7 +1,7 @@
 // Tests the client and the server together, with fake workers whose messages the test releases one at a time. Whichever
 // runs are requested and however late the responses are, the page must end up with the trace of the last run. A slice
 // is a few milliseconds of simulation work, after which the worker handles its messages.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { defaultRun } from '../pattern-api/initialRuns.ts'
@@ -271,7 +271,7 @@ describe('the trace of a requested run', () => {
     })
     const action = fc.oneof(run, fc.constantFrom('in' as const, 'slice' as const, 'out' as const))
     await fc.assert(
-      fc.asyncProperty(run, fc.array(action, { maxLength: 40 }), async (first, actions) => {
+      fc.property(run, fc.array(action, { maxLength: 40 }), async (first, actions) => {
         const { client, workers, recording, batches } = createPage(load, 6)
         const lowTrafficRun = { ...baseRun, parameters: { requestRate: 10 } }
         let lastRun: Run = { ...lowTrafficRun, ...first }

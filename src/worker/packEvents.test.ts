@@ -1,12 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { TraceEvent } from '../sim/trace.ts'
 import { packEvents, unpackEvents } from './packEvents.ts'
 
-const values = fc.jsonValue({ noUnicodeString: false })
+const values = fc.jsonValue({ stringUnit: 'binary' })
 
-test('round-trips any JSON value in an event', () => {
-  fc.assert(
+test('round-trips any JSON value in an event', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.dictionary(fc.string(), values)), (dictionaries) => {
       const events = dictionaries as unknown as TraceEvent[]
       expect(unpackEvents(structuredClone(packEvents(events)))).toEqual(events)

@@ -1,6 +1,6 @@
 // The picture of a running design: what it shows, and that it stays tidy however the user has placed the components.
 import { range } from 'd3-array'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { compileDesign } from '../../src/designer/compileDesign.ts'
 import { writeDesign } from '../../src/designer/document/writeDesign.ts'
@@ -245,7 +245,7 @@ test.for(TEMPLATES)(
   },
 )
 
-test('nothing touches among 20 components with long names, wherever they are put', { tags: ['long'] }, () => {
+test('nothing touches among 20 components with long names, wherever they are put', { tags: ['long'] }, async () => {
   const services = range(19).map((index) => ({
     id: `s${index}`,
     name: `Customer notification preferences ${index}`,
@@ -261,7 +261,7 @@ test('nothing touches among 20 components with long names, wherever they are put
     for (const area of [DESKTOP, PHONE])
       expect(findGeometryProblems(draw(area)).filter((problem) => !isAboutSize(problem))).toEqual([])
   })
-  fc.assert(isTidy, { numRuns: 10, examples: [[[]]], endOnFailure: true })
+  await fc.assert(isTidy, { numRuns: 10, examples: [[[]]], endOnFailure: true })
 })
 
 test.each([

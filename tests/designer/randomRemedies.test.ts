@@ -1,6 +1,6 @@
 // Remedies on random designs that run close to their capacity.
 // @module-tag long
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Design } from '../../src/designer/design.ts'
 import { requireDesign } from '../../src/designer/document/readDesign.ts'
@@ -129,7 +129,7 @@ const SEED = fc.noShrink(fc.nat())
 
 test('the text of every candidate covers all its changes, and its retries have a backoff and a budget', async () => {
   const kinds = new Set<string>()
-  const property = fc.asyncProperty(SEED, async (seed) => {
+  const property = fc.property(SEED, async (seed) => {
     const { table, design, fault } = await randomCase(seed)
     const [{ latencies }, { violations }] = await Promise.all([judgeCase(table, null), judgeCase(table, fault)])
     const symptoms = new Map(violations.map((one) => [one.objective, symptomOf(design, fault, one, latencies)]))
@@ -149,7 +149,7 @@ test('the text of every candidate covers all its changes, and its retries have a
 
 test('no offered remedy turns a spike that was survived into a lasting collapse', async () => {
   let offered = 0
-  const property = fc.asyncProperty(SEED, async (seed) => {
+  const property = fc.property(SEED, async (seed) => {
     const { table, design, fault, factor } = await randomCase(seed)
     if (servedAfter(design, factor) < 0.7) return
     const { remedies, mitigations } = await findRemedies(table, fault)

@@ -1,6 +1,6 @@
 // Marks random classes whose marks are known, in each form in which a teacher receives one.
 // @module-tag long
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { createGraderPool } from '../../src/cli/threads/graders.ts'
 import type { LinkResult } from '../../src/marking/linkResult.ts'
@@ -69,7 +69,7 @@ describe.each(Object.keys(FORMATS) as Format[])('in %s', (format) => {
       items,
       rows: rows.map((row) => (row.entries.some(({ answer }) => answer) ? row : { ...row, remark: '' })),
     })
-    const property = fc.asyncProperty(ordinaryClass.map(withoutLoneRemarks), async (drawn) => {
+    const property = fc.property(ordinaryClass.map(withoutLoneRemarks), async (drawn) => {
       const known = knownMarks(drawn)
       const withZeros = known.map((marks) => marks.map((value) => value ?? 0))
       expect(await mark(drawn, format)).toEqual({ byDefault: known, withTick: withZeros })
@@ -83,7 +83,7 @@ describe.each(Object.keys(FORMATS) as Format[])('in %s', (format) => {
     const shuffled = (format === 'a folder' ? untidy : untidy.chain(withMuddledIdentities)).chain((drawn) =>
       fc.tuple(fc.constant(drawn), fc.shuffledSubarray([...drawn.rows], { minLength: drawn.rows.length })),
     )
-    const property = fc.asyncProperty(shuffled, async ([drawn, rows]) => {
+    const property = fc.property(shuffled, async ([drawn, rows]) => {
       const { byDefault, withTick } = await mark(drawn, format)
       const reorder = (table: Table) => rows.map((row) => table[drawn.rows.indexOf(row)])
       expect(await mark({ ...drawn, rows }, format)).toEqual({
@@ -95,7 +95,7 @@ describe.each(Object.keys(FORMATS) as Format[])('in %s', (format) => {
   })
 
   test('by default, hiding a student’s only attempt leaves its mark right or empty', async () => {
-    const property = fc.asyncProperty(ordinaryClass.chain(withHiddenAnswers), async (drawn) => {
+    const property = fc.property(ordinaryClass.chain(withHiddenAnswers), async (drawn) => {
       const { byDefault } = await mark(drawn, format)
       const rightOrEmpty = knownMarks(drawn).map((marks, row) =>
         marks.map((value, item) => (byDefault[row]?.[item] === null ? null : value)),

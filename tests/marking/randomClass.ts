@@ -1,5 +1,5 @@
 // Draws classes whose marks are known in advance. `classFiles.ts` writes them as a teacher receives them.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readLink, writeLink } from '../../src/runs/links/link.ts'
 import { loadPatternOf } from '../../src/runs/patternOfRun.ts'
 import { readAnswer } from '../exercises/answers.ts'

@@ -1,7 +1,7 @@
 // Whatever the page shows for an intervention can be typed back, in every pattern and in both languages.
 // @module-tag long
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import { resolveSettings } from '../../src/pattern-api/settings.ts'
@@ -127,7 +127,9 @@ test.each(registry.map((entry, index) => [entry.id, entry, index] as const))(
       for (const request of labelledRequests(vocabulary)) expectRoundTrip(request, vocabulary)
     for (const vocabulary of vocabularies.slice(0, 1))
       for (const [kind, generator] of Object.entries(generatorsFor(vocabulary)))
-        for (const fields of generator ? fc.sample(generator, { seed: SEED + index, numRuns: SAMPLES_PER_KIND }) : [])
+        for (const fields of generator
+          ? await fc.sample(generator, { seed: SEED + index, numRuns: SAMPLES_PER_KIND })
+          : [])
           expectRoundTrip({ kind, ...fields } as Intervention, vocabulary)
   },
 )

@@ -1,5 +1,5 @@
 // An arrow from a cache to X means that each of its callers reads X through it.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sampleSize } from '../../../tests/tools/level.ts'
 import type { Design } from '../design.ts'
@@ -107,7 +107,7 @@ function draw(name: string): string {
 
 test('in a random flowchart, each arrow means what it says, or a note names it or one of its boxes', {
   tags: 'long',
-}, () => {
+}, async () => {
   const property = fc.property(flowcharts, (arrows) => {
     const text = `graph LR\n${arrows.map((arrow) => arrow.map(draw).join(' --> ')).join('\n')}`
     const { design, notes } = importDesign(text, 'en')
@@ -127,5 +127,5 @@ test('in a random flowchart, each arrow means what it says, or a note names it o
             expect(reads, text).toContain(`${caller} > ${from} > ${to}`)
     }
   })
-  fc.assert(property, { numRuns: sampleSize(200, 3000) })
+  await fc.assert(property, { numRuns: sampleSize(200, 3000) })
 })

@@ -1,5 +1,5 @@
 // Checks the log against the figures of the Raft paper, and against a naive entry-by-entry implementation.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   entriesFrom,
@@ -84,9 +84,9 @@ describe('the follower’s rule (figure 2, AppendEntries)', () => {
     expect(formatLog(withEntries(log('1122'), entriesFrom(log('11'), 3)))).toBe('1122')
   })
 
-  it('matches a naive implementation of the paper’s rule', () => {
+  it('matches a naive implementation of the paper’s rule', async () => {
     const terms = fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 8 }).map((values) => values.sort().join(''))
-    fc.assert(
+    await fc.assert(
       fc.property(terms, terms, fc.integer({ min: 0, max: 8 }), (followerTerms, leaderTerms, prevIndex) => {
         // Only logs with the Log Matching property (figure 3) can occur.
         fc.pre(

@@ -1,5 +1,5 @@
 // @module-tag long
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { defaultRun } from '../../pattern-api/initialRuns.ts'
 import { registry } from '../../patterns/registry.ts'
@@ -15,8 +15,8 @@ describe.each(patterns.map((pattern) => [pattern.card.id, pattern] as const))(
   (_, pattern) => {
     const variants = fc.constantFrom(...pattern.variants.map(({ id }) => id))
 
-    test('are always valid and apply to the variant', () => {
-      fc.assert(
+    test('are always valid and apply to the variant', async () => {
+      await fc.assert(
         fc.property(anySeed, variants, (seed, variant) => {
           const parameters = subjectOf(pattern).drawParameters(randomStream(seed, 'test'), variant)
           expect(checkRun({ ...defaultRun(pattern, variant), parameters }, pattern)).toEqual([])

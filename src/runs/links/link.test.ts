@@ -1,7 +1,7 @@
 // Links and run files: a written run reads back unchanged, and invalid input is rejected with a message in both
 // languages.
 import { readFile } from 'node:fs/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { defaultRun, situationRun } from '../../pattern-api/initialRuns.ts'
 import { toyPattern } from '../../pattern-parts/testing/toyPattern.ts'
@@ -102,7 +102,7 @@ describe('writing and reading back', () => {
   test('preserves any run in a link', { tags: 'long' }, async () => {
     const forms = { readable: 0, packed: 0 }
     await fc.assert(
-      fc.asyncProperty(run, async (original) => {
+      fc.property(run, async (original) => {
         const { hash } = await writeLink(original, toyPattern)
         forms[hash.includes('?z=') ? 'packed' : 'readable'] += 1
         const result = await readLink(hash, load)
@@ -115,7 +115,7 @@ describe('writing and reading back', () => {
 
   test('preserves any run in a file', async () => {
     await fc.assert(
-      fc.asyncProperty(run, async (original) => {
+      fc.property(run, async (original) => {
         expect(await readRunFile(writeRunFile(original), load)).toMatchObject({ ok: true, run: original })
       }),
     )
@@ -123,7 +123,7 @@ describe('writing and reading back', () => {
 
   test('preserves the length of a run to the microsecond', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 1, max: UNTIL_MAX_US }), async (until) => {
+      fc.property(fc.integer({ min: 1, max: UNTIL_MAX_US }), async (until) => {
         const { hash } = await writeLink({ ...baseRun, until }, toyPattern)
         expect(await readLink(hash, load)).toMatchObject({ run: { until } })
         expect(await readRunFile(writeRunFile({ ...baseRun, until }), load)).toMatchObject({ run: { until } })
@@ -323,7 +323,7 @@ describe('invalid input', () => {
       fc.constantFrom('#/toy?', 'do=', 'z=', '&', '%', 'seed=', '1', '{', '"'),
     )
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(piece, { maxLength: 12 }),
         fc.constantFrom('', '#/toy?', '#/toy?z='),
         async (pieces, start) => {

@@ -1,5 +1,5 @@
 // Property: every link that Faultline writes reads back as the same run, however it is passed on.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { challengeRun, defaultRun, situationRun } from '../../pattern-api/initialRuns.ts'
@@ -163,7 +163,7 @@ test('a link reads back as the same run, whatever its notes and intervention val
 }, async () => {
   const forms = new Set<string>()
   await fc.assert(
-    fc.asyncProperty(toyRun, linkOptions, async (run, options) => {
+    fc.property(toyRun, linkOptions, async (run, options) => {
       const hash = await expectRoundTrip(run, toyPattern, options)
       forms.add(hash.includes('?z=') ? 'packed' : 'readable')
     }),
@@ -180,9 +180,9 @@ test.each(SYNTAX_PIECES.filter((piece) => piece.trim() !== ''))(
 )
 
 test('a run with the maximum number of notes, each of maximum length, reads back', async () => {
-  const characters = fc.sample(fc.integer({ min: 0x4e00, max: 0x9fff }), {
+  const characters = await fc.sample<number>(fc.integer({ min: 0x4e00, max: 0x9fff }), {
     numRuns: NOTES_MAX * NOTE_TEXT_MAX,
-    unbiased: true,
+    plugins: [fc.unbiased()],
   })
   const notes = Array.from({ length: NOTES_MAX }, () => ({
     text: String.fromCharCode(...characters.splice(0, NOTE_TEXT_MAX)),

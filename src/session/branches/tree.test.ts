@@ -1,5 +1,5 @@
 // Tests the branch tree: which edits fork, what is preserved, and that every move can be undone.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import { toyPattern } from '../../pattern-parts/testing/toyPattern.ts'
@@ -189,8 +189,8 @@ test('evicts a branch without orphaning another when the tree is a single long c
 
 const actionLists = fc.array(fc.nat().map(decodeAction), { maxLength: 40 })
 
-test('any sequence of actions leaves a valid tree and preserves every watched run unless it was deleted', () => {
-  fc.assert(
+test('any sequence of actions leaves a valid tree and preserves every watched run unless it was deleted', async () => {
+  await fc.assert(
     fc.property(actionLists, (actions) => {
       let history = createHistory()
       for (const action of actions) {
@@ -210,8 +210,8 @@ test('any sequence of actions leaves a valid tree and preserves every watched ru
   )
 })
 
-test('undo steps back through every run that was shown, and redo returns to the last', () => {
-  fc.assert(
+test('undo steps back through every run that was shown, and redo returns to the last', async () => {
+  await fc.assert(
     fc.property(actionLists, (actions) => {
       let history = createHistory()
       const shownRuns: { readonly run: Run; readonly steps: number }[] = []

@@ -1,6 +1,6 @@
 // Tests that a saved session round-trips, and that as much as possible is recovered if it is corrupt or was saved by
 // another version.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { toyPattern } from '../../pattern-parts/testing/toyPattern.ts'
 import type { Json } from '../../sim/json.ts'
@@ -44,7 +44,7 @@ const historyOf = (codes: readonly number[]) => codes.map(decodeAction).reduce(a
 describe('a saved session', () => {
   test('restores the branches, their names, how far each was watched, and the undo and redo history', async () => {
     await fc.assert(
-      fc.asyncProperty(actionCodes, async (codes) => {
+      fc.property(actionCodes, async (codes) => {
         const { past, tree, future } = historyOf(codes)
         const restored = await restore(serialize({ past, tree, future, evicted: null }))
 
@@ -167,24 +167,20 @@ describe('a corrupt session', () => {
   }, async () => {
     const junk = fc.oneof(fc.nat(5), fc.constantFrom<Json>(null, -1, 1.5, 'x', [], {}, [0, 1], true))
     await fc.assert(
-      fc.asyncProperty(
-        actionCodes,
-        fc.array(fc.tuple(fc.nat(), junk), { maxLength: 4 }),
-        async (codes, corruptions) => {
-          let value = JSON.parse(serialize(historyOf(codes)))
-          for (const [position, replacement] of corruptions) value = corrupt(value, position, replacement)
-          const restored = await parseSession(JSON.stringify(value), load)
-          if (!restored || 'why' in restored) return
-          let history: HistoryUpdate = { ...restored.history, evicted: null }
-          const expectValidTree = (tree: BranchTree) => expect(findTreeDefect(tree)).toBe(null)
-          expectValidTree(history.tree)
-          for (const step of [undoMove, redoMove])
-            for (let next = step(history); next; next = step(history)) {
-              history = next
-              expectValidTree(history.tree)
-            }
-        },
-      ),
+      fc.property(actionCodes, fc.array(fc.tuple(fc.nat(), junk), { maxLength: 4 }), async (codes, corruptions) => {
+        let value = JSON.parse(serialize(historyOf(codes)))
+        for (const [position, replacement] of corruptions) value = corrupt(value, position, replacement)
+        const restored = await parseSession(JSON.stringify(value), load)
+        if (!restored || 'why' in restored) return
+        let history: HistoryUpdate = { ...restored.history, evicted: null }
+        const expectValidTree = (tree: BranchTree) => expect(findTreeDefect(tree)).toBe(null)
+        expectValidTree(history.tree)
+        for (const step of [undoMove, redoMove])
+          for (let next = step(history); next; next = step(history)) {
+            history = next
+            expectValidTree(history.tree)
+          }
+      }),
       { numRuns: 500 },
     )
   })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type InterventionKind, startTime } from '../intervention.ts'
 import { faultsAt } from '../interventions/activeFaults.ts'
@@ -39,8 +39,10 @@ const anyCase = fc.record({
   mixed: fc.boolean(),
 })
 
-test('draws valid interventions of the requested kinds that start and end within the window', { tags: 'long' }, () => {
-  fc.assert(
+test('draws valid interventions of the requested kinds that start and end within the window', {
+  tags: 'long',
+}, async () => {
+  await fc.assert(
     fc.property(anyCase, ({ seed, size, kinds, count, mixed }) => {
       const topology = topologyOf(size, mixed)
       const interventions = randomInterventions(randomStream(seed, 'test'), topology, toyModel, kinds, window, count)

@@ -1,5 +1,5 @@
 // Tests the checks on examples from the literature, and against brute-force oracles written from the definitions.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { TraceEvent } from '../trace.ts'
 import {
@@ -233,7 +233,7 @@ describe.each([
 ] as const)('%s', (_, check, oracle) => {
   test('agrees with its oracle, and is undecided rather than wrong when the window is too small', {
     tags: 'long',
-  }, () => {
+  }, async () => {
     const seen = new Set<string>()
     const agrees = fc.property(histories, fc.integer({ min: 1, max: 4 }), (rows, window) => {
       const expected = oracle(rows) ? 'held' : 'violated'
@@ -241,7 +241,7 @@ describe.each([
       seen.add(smallWindowVerdict)
       return verdictOn(rows, check, WINDOW) === expected && [expected, 'undecided'].includes(smallWindowVerdict)
     })
-    fc.assert(agrees, { numRuns: 1500, unbiased: true })
+    await fc.assert(agrees, { numRuns: 1500, plugins: [fc.unbiased()] })
     expect([...seen].sort()).toEqual(['held', 'undecided', 'violated'])
   })
 

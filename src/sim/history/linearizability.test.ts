@@ -1,5 +1,5 @@
 // Tests the linearizability check on hand-written histories, and on random ones against a brute-force oracle.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkRegisterLinearizability } from '../../../tests/crosscheck/linearizability.ts'
 import { HELD, type Monitor, NOT_EXERCISED } from '../claim.ts'
@@ -182,9 +182,9 @@ const histories = fc
     ),
   )
 
-test('agrees with an oracle that tries every order of every subset of the calls', () => {
+test('agrees with an oracle that tries every order of every subset of the calls', async () => {
   let violations = 0
-  fc.assert(
+  await fc.assert(
     fc.property(histories, (trace) => {
       if (!hasLinearization(trace)) violations += 1
       expect(checkLinearizability(trace, toyAccess).verdict).toBe(
@@ -202,8 +202,8 @@ test('agrees with an oracle that tries every order of every subset of the calls'
   expect(violations).toBeGreaterThan(50)
 })
 
-test('returns as evidence a set of calls that is not linearizable and, if values are unique, contains no unnecessary read', () => {
-  fc.assert(
+test('returns as evidence a set of calls that is not linearizable and, if values are unique, contains no unnecessary read', async () => {
+  await fc.assert(
     fc.property(histories, (trace) => {
       const result = checkLinearizability(trace, toyAccess)
       if (result.verdict !== 'not linearizable') return

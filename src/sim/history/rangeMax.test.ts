@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { deleteEntry, maxBetween, NO_ENTRIES, type RangeMax, setEntry } from './rangeMax.ts'
 
@@ -7,7 +7,7 @@ const anyKey = fc.oneof(fc.nat(20), fc.nat(5_000_000))
 /** A null rank deletes the key. */
 const anyChange = fc.record({ key: anyKey, rank: fc.option(fc.nat(5), { freq: 3 }) })
 
-test('finds the same entry as a linear search, and prefers the smallest key among equal ranks', () => {
+test('finds the same entry as a linear search, and prefers the smallest key among equal ranks', async () => {
   const property = fc.property(
     fc.array(anyChange, { maxLength: 40, size: 'max' }),
     anyKey,
@@ -27,5 +27,5 @@ test('finds the same entry as a linear search, and prefers the smallest key amon
       }
     },
   )
-  fc.assert(property, { numRuns: 500 })
+  await fc.assert(property, { numRuns: 500 })
 })

@@ -1,6 +1,6 @@
 // Tests stale reads and the session guarantees on hand-written histories, and on random ones against a
 // literal implementation of the definitions.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { HELD, type Monitor, NOT_EXERCISED } from '../claim.ts'
 import type { TraceEvent } from '../trace.ts'
@@ -238,9 +238,9 @@ function isTooOld(read: OracleCall, write: OracleCall, calls: readonly OracleCal
 
 const precedes = (a: OracleCall, b: OracleCall) => a.ok && a.to < b.from
 
-test('the checks for stale reads and read-your-writes agree with their definitions', () => {
+test('the checks for stale reads and read-your-writes agree with their definitions', async () => {
   const counts = { stale: 0, own: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(histories(['a', 'b'], { maxLength: 10 }), (trace) => {
       const calls = callsOf(trace)
       const reads = calls.filter(({ write, ok }) => !write && ok)
@@ -277,9 +277,9 @@ function withPlausibleReads(trace: readonly TraceEvent[]): TraceEvent[] {
   })
 }
 
-test('monotonic reads holds exactly when each session moves forwards through some order of the writes', () => {
+test('monotonic reads holds exactly when each session moves forwards through some order of the writes', async () => {
   let violations = 0
-  fc.assert(
+  await fc.assert(
     fc.property(histories(['a', 'a', 'a', 'b'], { minLength: 6, maxLength: 9 }).map(withPlausibleReads), (trace) => {
       const calls = callsOf(trace)
       const writes = calls.filter(({ write }) => write)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Json } from '../json.ts'
 import { changesBetween } from './adapter.ts'
@@ -13,8 +13,8 @@ const { json } = fc.letrec<{ json: Json }>((tie) => ({
   ),
 }))
 
-it('a field has changed exactly if its JSON text has', () => {
-  fc.assert(
+it('a field has changed exactly if its JSON text has', async () => {
+  await fc.assert(
     fc.property(json, json, (before, after) => {
       const isSame = JSON.stringify(before) === JSON.stringify(after)
       expect(changesBetween({ field: [before] }, { field: [after] })).toEqual(isSame ? null : { field: [after] })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { clusterMarkers, stackRows } from './overlap.ts'
 
@@ -20,14 +20,14 @@ describe('clusterMarkers', () => {
     expect(last).toMatchObject({ x: 100, labelWidth: 900 })
   })
 
-  test('puts every marker in exactly one cluster, and never overlaps pins', () => {
+  test('puts every marker in exactly one cluster, and never overlaps pins', async () => {
     const property = fc.property(fc.array(fc.integer({ min: 0, max: 30 * S }), { maxLength: 60 }), (times) => {
       const clusters = clusterMarkers(times, fullScale, 18)
       expect(clusters.flatMap(({ members }) => members).sort((a, b) => a - b)).toEqual(times.map((_, index) => index))
       for (const [i, { x }] of clusters.entries())
         if (i > 0) expect(x - (clusters[i - 1]?.x ?? 0)).toBeGreaterThanOrEqual(18)
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 })
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   clampView,
@@ -31,7 +31,7 @@ const zoomCases = fc
   )
 
 describe('converting between time and x', () => {
-  test('converts between x and time to within a pixel', () => {
+  test('converts between x and time to within a pixel', async () => {
     const times = fc.integer({ min: 1, max: 3600 * S })
     const widths = fc.integer({ min: 50, max: 4000 })
     const property = fc.property(times, widths, fc.double({ min: 0, max: 1, noNaN: true }), (span, width, fraction) => {
@@ -40,7 +40,7 @@ describe('converting between time and x', () => {
         Math.max(1, width / span),
       )
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 
   test('rounds the time at x and clamps it to the view', () => {
@@ -58,14 +58,14 @@ describe('the visible time range', () => {
     expect(zoomView({ from: 20 * S, span: 10 * S }, 2, 20 * S, 30 * S)).toEqual({ from: 10 * S, span: 20 * S })
   })
 
-  test('never zooms outside the run or below the minimum span', () => {
+  test('never zooms outside the run or below the minimum span', async () => {
     const property = fc.property(zoomCases, ({ untilUs, view: start, anchor, factor }) => {
       const { from, span } = zoomView(start, factor, start.from + anchor * start.span, untilUs)
       expect(from).toBeGreaterThanOrEqual(0)
       expect(from + span).toBeLessThanOrEqual(untilUs * (1 + 1e-12))
       expect(span).toBeGreaterThanOrEqual(MIN_SPAN_US)
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 
   test('shows all of a run that is shorter than the minimum span', () => {

@@ -1,5 +1,5 @@
 // Checks key hashing, partitioning and both assignors against Kafka's own tests and documentation.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { assign, rangeAssignor, roundRobinAssignor } from './controller/assignors.ts'
 import { murmur2 } from './producer/murmur2.ts'
@@ -23,8 +23,8 @@ describe('the default partitioner', () => {
     expect(murmur2(key)).toBe(hash)
   })
 
-  it('hashes the UTF-8 bytes of any key', () => {
-    fc.assert(
+  it('hashes the UTF-8 bytes of any key', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (key) => {
         expect(murmur2(key)).toBe(hashOfBytes([...new TextEncoder().encode(key)]))
       }),
@@ -105,8 +105,8 @@ describe('the assignors', () => {
     })
   })
 
-  it('each partition has one owner, shares differ by at most one, and surplus members get nothing', () => {
-    fc.assert(
+  it('each partition has one owner, shares differ by at most one, and surplus members get nothing', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom('range', 'roundRobin'),
         fc.integer({ min: 1, max: 16 }),

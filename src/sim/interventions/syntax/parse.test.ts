@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from '../../intervention.ts'
 import { ENGINE } from '../../run.ts'
@@ -169,8 +169,8 @@ describe('the canonical form', () => {
     expect(printIntervention(intervention)).toBe(line)
   })
 
-  test('every intervention prints as a line that every engine version parses back to the same value', () => {
-    fc.assert(
+  test('every intervention prints as a line that every engine version parses back to the same value', async () => {
+    await fc.assert(
       fc.property(anyIntervention, (intervention) => {
         const line = printIntervention(intervention)
         for (const engine of ['1', '2', ENGINE]) expect(parseLine(line, engine)).toEqual({ ok: true, intervention })
@@ -179,9 +179,9 @@ describe('the canonical form', () => {
     )
   })
 
-  test('printing a parsed line and parsing it again changes nothing', () => {
+  test('printing a parsed line and parsing it again changes nothing', async () => {
     const words = fc.constantFrom(...'crash n1 n2 at from to for 5s 1.5s 50ms on * n1--n2 x4 20% | , drop'.split(' '))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(words, { maxLength: 9 }), (line) => {
         const parsed = parseLine(line.join(' '))
         if (parsed.ok) expect(parseValid(printIntervention(parsed.intervention))).toEqual(parsed.intervention)
@@ -307,13 +307,13 @@ describe('syntax errors', () => {
     expect(problem.why.fr).not.toBe(problem.why.en)
   })
 
-  test('only suggests lines that parse, and never throws', () => {
+  test('only suggests lines that parse, and never throws', async () => {
     const words = fc.constantFrom(
       ...'crash crsh pause drop 20% 20 0.2 1,250 5s 5 , | n1 n2 n1--n2 -> at att from to for x4 4 ask put x=7 x=1,5 x=“ à de'.split(
         ' ',
       ),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(words, { maxLength: 9 }), (line) => {
         const parsed = parseLine(line.join(' '))
         for (const suggestion of parsed.ok ? [] : parsed.problem.suggestions) parseValid(suggestion)
@@ -322,8 +322,8 @@ describe('syntax errors', () => {
     )
   })
 
-  test('reports a position inside the line, whatever the text', () => {
-    fc.assert(
+  test('reports a position inside the line, whatever the text', async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: 'binary', maxLength: 80 }),
         fc.constantFrom('', 'ask c p x="', 'ask c p x=', 'cut ', 'crash n1 at '),

@@ -1,5 +1,5 @@
 // Checks happens-before against naive vector clocks on random traces.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { buildIndex, NODES, RELAY } from '../testing.ts'
@@ -62,8 +62,8 @@ function vectorClocks(events: readonly TraceEvent[]): (readonly number[] | null)
   })
 }
 
-test('computes the same causal past and future as vector clocks, for any event and time range', () => {
-  fc.assert(
+test('computes the same causal past and future as vector clocks, for any event and time range', async () => {
+  await fc.assert(
     fc.property(traces, fc.nat(200), fc.nat(80), fc.nat(80), (events, pick, from, length) => {
       const clocks = vectorClocks(events)
       const index = buildIndex(events)

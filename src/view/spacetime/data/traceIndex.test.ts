@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createTraceBuffer } from '../../../sim/replay/traceBuffer.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
@@ -73,9 +73,9 @@ test('updates the due time of a delayed message, and restores it after a fork', 
   expect([messages.due[1], messages.end[1]]).toEqual([25, 25])
 })
 
-test('collects exactly the messages in flight during a time range', () => {
+test('collects exactly the messages in flight during a time range', async () => {
   const gapsAndDurations = fc.array(fc.tuple(fc.nat(20), fc.nat(400)), { minLength: 1, maxLength: 700 })
-  fc.assert(
+  await fc.assert(
     fc.property(gapsAndDurations, fc.nat(8000), fc.nat(1000), (list, from, length) => {
       let t = 0
       const flights = list.map(([gap, duration], k) => {

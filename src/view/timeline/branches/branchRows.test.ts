@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type BranchSpan, branchPath, branchX, layOutBranches } from './branchRows.ts'
 
@@ -32,8 +32,8 @@ describe('layOutBranches', () => {
     ])
   })
 
-  test('lists every branch of any tree exactly once', () => {
-    fc.assert(
+  test('lists every branch of any tree exactly once', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.record({ parent: fc.nat(), fork: fc.nat(30) }), { maxLength: 60 }), (forks) => {
         const list = createSpans(
           [0, null, 0],

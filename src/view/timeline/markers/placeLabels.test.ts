@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { textWidth } from '../../statechart/measureText.ts'
 import { LABEL_OFFSET_PX, placeLabels } from './placeLabels.ts'
@@ -25,7 +25,7 @@ test('labels a pin at either edge, but not one that is scrolled out of view', ()
   expect(place([-40, 0, 1000]).map((label) => label?.side)).toEqual([undefined, 'right', 'left'])
 })
 
-test('never lets a label cover a pin, another label or an edge', () => {
+test('never lets a label cover a pin, another label or an edge', async () => {
   const property = fc.property(fc.uniqueArray(fc.integer({ min: 0, max: 50 })), (slots) => {
     const xs = slots.map((slot) => slot * 20).sort((a, b) => a - b)
     const edges = place(xs).flatMap((label, index) => {
@@ -36,5 +36,5 @@ test('never lets a label cover a pin, another label or an edge', () => {
     })
     expect([0, ...edges, 1000]).toEqual([0, ...edges, 1000].sort((a, b) => a - b))
   })
-  fc.assert(property)
+  await fc.assert(property)
 })

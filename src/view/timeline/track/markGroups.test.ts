@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { countMarks, countSent, type RequestLog } from '../../../impact/status/requestLog.ts'
 import type { Mark } from '../../../pattern-api/status.ts'
@@ -51,10 +51,10 @@ test('neither a fallback nor a refusal is drawn as a success or a failure', () =
   expect(marks).toEqual([['partial', 'partial'], ['refused']])
 })
 
-test('the groups do not depend on where the playhead has been, and count every request once', () => {
+test('the groups do not depend on where the playhead has been, and count every request once', async () => {
   const time = fc.nat(300)
   const request = fc.tuple(time, time, fc.constantFrom<Mark>('succeeded', 'failed', 'unknown', 'partial', 'refused'))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(request, { size: 'medium' }), fc.array(fc.nat(700)), (requests, instants) => {
       const log = logOf(requests.sort(([a], [b]) => a - b).map(([sentAt, us, mark]) => [sentAt, sentAt + us, mark]))
       let groups: readonly MarkGroup[] = []

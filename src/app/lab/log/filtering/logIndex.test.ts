@@ -1,7 +1,7 @@
 // Tests the index of log rows. Scanning outwards from the playhead must find the same rows as scanning from the start,
 // even if the scan runs in time slices or the trace grows or forks.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { createForkDetector } from '../../../../sim/replay/forkDetector.ts'
 import { createTraceBuffer, type EventLookup } from '../../../../sim/replay/traceBuffer.ts'
@@ -65,10 +65,10 @@ test('finds the rows near the playhead first', () => {
   expect(index.to - index.from).toBe(index.count)
 })
 
-test('stays correct when the trace grows and forks', () => {
+test('stays correct when the trace grows and forks', async () => {
   // Each boolean stands for an event: true for a note, false for a sent message.
   const flags = fc.array(fc.boolean(), { maxLength: 60 })
-  fc.assert(
+  await fc.assert(
     fc.property(flags, fc.array(fc.tuple(fc.nat(60), flags), { maxLength: 6 }), fc.nat(60), (first, edits, begin) => {
       let t = 0
       // Gives each event its own time, because a real fork never separates events of the same instant.
