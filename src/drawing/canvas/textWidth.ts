@@ -11,10 +11,11 @@ const LETTER_WIDTHS: readonly (readonly [RegExp, number])[] = [
   [/\p{Emoji_Presentation}/u, 1.25],
   // Chinese, Japanese and Korean.
   [/[\u2e80-\ud7ff]/, 1],
-  [/[\u202f]/, 0.13],
+  [/[\u202f]/, 0.18],
   [/[ijlI.,:;’'\s]/, 0.29],
   [/[frt()/-]/, 0.38],
-  [/[mwœMWŒ%@→…]/, 0.9],
+  [/[←→∞]/, 0.95],
+  [/[mwœMWŒ%@…✓✗]/, 0.9],
   [/[A-Z0-9+=×]/, 0.68],
 ]
 

@@ -82,6 +82,7 @@ test('exports a run from the dialog and from the palette', async ({ page }) => {
     return { text: root.textContent ?? '', name: root.nodeName, width: image.naturalWidth }
   }, svg)
   expect(parsedSvg.name).toBe('svg')
+  expect(svg).toContain('url(data:font/woff2;base64,d09GMg')
   for (const word of ['n5', 'client', '1.500']) expect(parsedSvg.text.toLowerCase()).toContain(word)
   expect(await findNonPortableSvg(page, svg)).toEqual([])
   expect(svg).not.toMatch(/(href|src|url)[=(]"?(https?|blob):/)

@@ -227,9 +227,7 @@ export const fetchFont = (): Promise<string> => fetchLatinFace().catch(() => '')
 
 async function fetchLatinFace(): Promise<string> {
   const rules = [...document.styleSheets].flatMap((stylesheet) => [...stylesheet.cssRules])
-  const face = rules.find((rule) => rule instanceof CSSFontFaceRule && isUprightLatinFace(rule)) as
-    | CSSFontFaceRule
-    | undefined
+  const face = rules.find((rule) => rule instanceof CSSFontFaceRule && isLatinFace(rule)) as CSSFontFaceRule | undefined
   const [, path] = /url\("?([^")]+)"?\)/.exec(face?.style.getPropertyValue('src') ?? '') ?? []
   if (!face || path === undefined) return ''
   const url = new URL(path, face.parentStyleSheet?.href ?? document.baseURI)
@@ -237,10 +235,6 @@ async function fetchLatinFace(): Promise<string> {
   return response.ok ? toBase64(new Uint8Array(await response.arrayBuffer())) : ''
 }
 
-// Matches the upright font face that covers Basic Latin and Latin-1.
-function isUprightLatinFace({ style }: CSSFontFaceRule): boolean {
-  return (
-    /U\+0{0,4}(-F|00-0*FF)/i.test(style.getPropertyValue('unicode-range')) &&
-    style.getPropertyValue('font-style') !== 'italic'
-  )
+function isLatinFace({ style }: CSSFontFaceRule): boolean {
+  return style.getPropertyValue('src').includes('inter-latin-wght-normal')
 }
