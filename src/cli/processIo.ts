@@ -34,7 +34,7 @@ function readFile(path: string, maxBytes: number): Uint8Array {
   const fd = path === '-' ? STANDARD_INPUT : fs.openSync(path, 'r')
   const blocks: Buffer[] = []
   try {
-    for (let total = 0; total <= maxBytes && blocks.at(-1)?.length !== 0; ) {
+    for (let total = 0; total <= maxBytes && blocks.at(-1)?.length !== 0;) {
       const block = Buffer.allocUnsafe(BLOCK_BYTES)
       const length = fs.readSync(fd, block)
       blocks.push(block.subarray(0, length))

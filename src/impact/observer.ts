@@ -51,7 +51,7 @@ export function createObserver(first: Run, pattern: Pattern): Observer {
   return (run, t) => {
     if (run !== current) edit(run)
     const end = Math.min(t, run.until)
-    for (let isReached = false; !isReached; ) {
+    for (let isReached = false; !isReached;) {
       const { done } = simulation.advance(end, BATCH_SIZE)
       const { trace, start } = simulation
       const from = recording.events.length

@@ -74,7 +74,7 @@ export class SortedMap<V> {
   /** Visits entries lazily, in ascending order of key. */
   *[Symbol.iterator](): Generator<readonly [number, V]> {
     const path: TreeNode<V>[] = []
-    for (let node = this.root; node || path.length > 0; ) {
+    for (let node = this.root; node || path.length > 0;) {
       for (; node; node = node.left) path.push(node)
       const next = path.pop() as TreeNode<V>
       yield [next.key, next.value]

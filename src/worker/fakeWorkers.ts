@@ -104,7 +104,7 @@ export function createFakeWorkers(
     step,
     async settle() {
       // Wait for several idle rounds, because loading a pattern takes a few microtasks and may queue more work.
-      for (let idle = 0; idle < 10; ) {
+      for (let idle = 0; idle < 10;) {
         const didWork = [step('in'), step('slice'), step('out')].includes(true)
         idle = didWork ? 0 : idle + 1
         // Yield, so that patterns can finish loading.

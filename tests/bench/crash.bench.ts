@@ -26,7 +26,7 @@ export async function measure(): Promise<BenchResult> {
     simulation.discardTrace()
     return done
   }
-  for (let done = false; !done; ) done = simulateBatch(BATCH_SIZE)
+  for (let done = false; !done;) done = simulateBatch(BATCH_SIZE)
   const table = [0.9, 0.7, 0.5, 0.3, 0.1].map((fraction) => {
     const at = fraction * UNTIL_US
     const startMs = performance.now()

@@ -25,7 +25,7 @@ const samples = new WeakMap<TraceEvent, { readonly stride: number; readonly even
 /** Returns the departures, delays and losses of the sampled messages, from event `first` to just before `end`. */
 export function sampleTransits(events: EventLookup, first: number, end: number, stride: number): TransitEvent[] {
   const found: TransitEvent[] = []
-  for (let from = first; from < end; ) {
+  for (let from = first; from < end;) {
     const to = Math.min(end, from - (from % BLOCK_SIZE) + BLOCK_SIZE)
     const key = to - from === BLOCK_SIZE && events.at(from) ? events.at(to - 1) : undefined
     let sample = key && samples.get(key)

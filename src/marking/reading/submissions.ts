@@ -210,7 +210,7 @@ function fromLine(row: number, text: string): Submission {
  */
 function rejoinLinks(pieces: readonly string[], separator: string, surplus = 0): { text: string; index: number }[] {
   const result: { text: string; index: number }[] = []
-  for (let index = 0; index < pieces.length; ) {
+  for (let index = 0; index < pieces.length;) {
     const joined = (extra: number) => pieces.slice(index, index + extra + 1).join(separator)
     const lastLink = (extra: number) => findLinks(joined(extra), MAX_LINKS_PER_CELL).at(-1)
     let extra = 0

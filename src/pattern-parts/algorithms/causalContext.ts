@@ -43,7 +43,7 @@ export function withDot(context: CausalContext, { by: actor, n }: Dot): CausalCo
 function union(a: ActorHistory, b: ActorHistory): ActorHistory {
   if (a === b) return a
   const history: [number, ...number[]] = [Math.max(a[0], b[0])]
-  for (let i = 1, j = 1; i < a.length || j < b.length; ) {
+  for (let i = 1, j = 1; i < a.length || j < b.length;) {
     const dot = Math.min(a[i] ?? Number.POSITIVE_INFINITY, b[j] ?? Number.POSITIVE_INFINITY)
     if (a[i] === dot) i += 1
     if (b[j] === dot) j += 1

@@ -89,7 +89,7 @@ describe('retries', () => {
     let budget: Budget = []
     const tokens = () => 10 + (budget[0]?.sum ?? 0) / 100
     const failUntilGivenUp = () => {
-      for (let attempts = FIRST_ATTEMPT; ; ) {
+      for (let attempts = FIRST_ATTEMPT; ;) {
         budget = recordOutcome(budget, grpc, true)
         const retry = nextAttempt(grpc, attempts, budget, clock)
         if (!retry) return [attempts.attempt, tokens()]

@@ -91,7 +91,7 @@ function withFaults(run: Run, faults: readonly Intervention[]): Run {
 /** Simulates one instant at a time, until the fault finds its event. Returns null if the run ends first. */
 function advanceToTarget(simulation: Simulation, { until }: Run, { linesFor }: AimedFault): Intervention[] | null {
   const trace = [...simulation.trace]
-  for (let done = false; !done; ) {
+  for (let done = false; !done;) {
     done = simulation.advance(until, 1).done
     for (const event of simulation.trace.slice(trace.length)) {
       trace.push(event)

@@ -75,7 +75,7 @@ function findFirstTime(condition: Condition, from: number, recorded: RecordedRun
   if (from > recorded.frontier) return null
   const { events } = recorded.recording
   let snapshot = recorded.recording.snapshotAt(from)
-  for (let t = from; ; ) {
+  for (let t = from; ;) {
     if (condition(instantOf(recorded, t, snapshot))) return t
     const next = events.at(snapshot.index)
     if (!next) return null

@@ -78,7 +78,7 @@ export function findNeededFaults(
   }
   // If either of two faults is enough, the one that changes nothing goes first, so that the one that acted stays.
   removeEach((violation) => violation?.at === at && isSameViolation(original, violation))
-  for (let count = -1; count < removed.length; ) {
+  for (let count = -1; count < removed.length;) {
     count = removed.length
     removeEach((violation) => isSameViolation(original, violation))
   }

@@ -92,7 +92,7 @@ function laterTransactionsOfClient(recent: readonly Transaction[], current: numb
 function mergeSorted(a: readonly number[], b: readonly number[]): readonly number[] {
   if (a.length === 0 || b.length === 0) return a.length === 0 ? b : a
   const merged: number[] = []
-  for (let i = 0, j = 0; i < a.length || j < b.length; ) {
+  for (let i = 0, j = 0; i < a.length || j < b.length;) {
     const takesA = j === b.length || (i < a.length && (a[i] as number) < (b[j] as number))
     const next = (takesA ? a[i++] : b[j++]) as number
     if (merged.length === 0 || next !== merged[merged.length - 1]) merged.push(next)

@@ -195,7 +195,7 @@ function findOverwrite(register: Register, read: CompletedRead): Call[] {
 export function matchReads(register: Register, unmatched: readonly CompletedRead[], tries: number): Matching {
   const budget = { left: tries }
   let reads = unmatched
-  for (let { zones } = register; ; ) {
+  for (let { zones } = register; ;) {
     const result = matchFrom({ register, reads, budget }, 0, zones)
     if (!result) return { verdict: 'not decided', zones: register.zones }
     if (!('obstacles' in result)) return { verdict: 'linearizable', zones: result }

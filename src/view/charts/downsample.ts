@@ -19,7 +19,7 @@ export function downsample(kind: Chart['kind'], data: SeriesData, from: number, 
   // `|| 1` avoids a division by zero when all entries have the same time.
   const bucketUs = ((times[to - 1] as number) - startUs) / BUCKET_COUNT || 1
   const indices: number[] = []
-  for (let first = from; first < to; ) {
+  for (let first = from; first < to;) {
     const bucket = Math.floor(((times[first] as number) - startUs) / bucketUs)
     let end = first + 1
     while (end < to && Math.floor(((times[end] as number) - startUs) / bucketUs) === bucket) end += 1

@@ -34,7 +34,7 @@ export async function measureLongRun(id: string, parameters: Settings, until: nu
   const initialMb = heapMegabytes()
   let bufferFullMb = 0
   let middleMb = 0
-  for (let done = false; !done; ) {
+  for (let done = false; !done;) {
     done = simulateBatch()
     // The result is unused. The call builds the timeline's lanes, so that their time and memory are measured too.
     currentLanes(recording.events)

@@ -79,7 +79,7 @@ function getsStuck(all: readonly Transaction[], isAtomic: boolean): boolean {
     ![...uncommitted].some((other) => isOlder(other.writes, one.writes))
   const canCommit = (one: Transaction) =>
     ![...unstarted].some((other) => other !== one && isOlder(other.reads, one.writes))
-  for (let steps = -1; steps !== unstarted.size + uncommitted.size; ) {
+  for (let steps = -1; steps !== unstarted.size + uncommitted.size;) {
     steps = unstarted.size + uncommitted.size
     for (const one of uncommitted) {
       if (unstarted.has(one) && canStart(one) && (!isAtomic || canCommit(one))) unstarted.delete(one)

@@ -90,7 +90,7 @@ function reachOf(network: Network, sources: readonly string[]): Set<string> {
   if (isIntact && sources.length > 0) return new Set(peers)
   const canPass = network.variant === 'pull' ? network.canTalk : network.canSend
   const reached = new Set(sources)
-  for (let size = 0; size < reached.size; ) {
+  for (let size = 0; size < reached.size;) {
     size = reached.size
     for (const { a, b } of topology.links) {
       if (reached.has(a) && !reached.has(b) && canPass(a, b)) reached.add(b)

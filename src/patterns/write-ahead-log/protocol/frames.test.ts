@@ -35,7 +35,7 @@ test('records that do not fit into their block are split', () => {
   const sizes = [1000, 97_270, 8000]
   const log = logOf(...sizes.map((size) => Array<number>(size).fill(7)))
   const frames: string[] = []
-  for (let at = 0; at < log.length; ) {
+  for (let at = 0; at < log.length;) {
     const room = BLOCK - (at % BLOCK)
     if (room < 7) {
       frames.push(`${room} bytes of padding: ${log.slice(at, at + room)}`)

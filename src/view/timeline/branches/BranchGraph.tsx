@@ -51,7 +51,7 @@ export function BranchGraph({ rows, current, scale, frames }: BranchGraphProps) 
 /** Returns the ids of a branch and all its ancestors. */
 function lineageOf(rows: readonly BranchRow[], id: number): ReadonlySet<number> {
   const ids = new Set<number>()
-  for (let nextId: number | null = id; nextId !== null && !ids.has(nextId); ) {
+  for (let nextId: number | null = id; nextId !== null && !ids.has(nextId);) {
     ids.add(nextId)
     const currentId: number = nextId
     nextId = rows.find((row) => row.id === currentId)?.parent ?? null

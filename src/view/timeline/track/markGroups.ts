@@ -27,7 +27,7 @@ export function groupMarks(
   earlier: readonly MarkGroup[] = [],
 ): readonly MarkGroup[] {
   const groups: MarkGroup[] = []
-  for (let first = 0; first < log.sentAt.length && (log.sentAt[first] as number) <= t; ) {
+  for (let first = 0; first < log.sentAt.length && (log.sentAt[first] as number) <= t;) {
     const sentAt = log.sentAt[first] as number
     const known = earlier[groups.length]
     const start =

@@ -41,7 +41,7 @@ export function append(log: Log, records: readonly LogRecord[]): Log {
   const segments = [...log.segments]
   const latest = { ...log.latest }
   let { end, epochs } = log
-  for (let at = 0; at < records.length; ) {
+  for (let at = 0; at < records.length;) {
     const room = SEGMENT - (end % SEGMENT)
     const part = records.slice(at, at + room)
     const open = segments[segments.length - 1]
@@ -63,7 +63,7 @@ export function read(log: Log, from: number, to: number, max: number): LogRecord
   const end = Math.min(to, log.end, from + max)
   const found: LogRecord[] = []
   const first = segmentOf(log.segments[0]?.base ?? 0)
-  for (let at = from; at < end; ) {
+  for (let at = from; at < end;) {
     const segment = log.segments[segmentOf(at) - first]
     if (!segment) break
     const part = segment.records.slice(at - segment.base, end - segment.base)
