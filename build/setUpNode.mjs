@@ -5,3 +5,6 @@ import module from 'node:module'
 import { join } from 'node:path'
 
 module.enableCompileCache(join(import.meta.dirname, '../.cache/compiled'))
+
+// Some scripts load the page's stores, which can do without storage. Node's own prints a warning when it is read.
+delete globalThis.localStorage
