@@ -2,6 +2,7 @@
 import { definePattern, type Pattern } from '../pattern-api/definePattern.ts'
 import { US_PER_MS } from '../sim/time.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
+import { hasSharedCache } from './components/cache.ts'
 import { requestStreamsOf } from './components/client.ts'
 import { requestFormOf } from './components/requestForm.ts'
 import { rolesOf } from './components/roles.ts'
@@ -42,5 +43,9 @@ export function compileDesign(design: Design): Pattern {
     untilMs: UNTIL_MS + reactionUs(design) / US_PER_MS,
     speed: 1,
   })
-  return { ...pattern, requestStreams: requestStreamsOf(design) }
+  return {
+    ...pattern,
+    requestStreams: requestStreamsOf(design),
+    ...(hasSharedCache(design) && { correctedInEngine: 7 }),
+  }
 }

@@ -80,6 +80,8 @@ export type Subject = {
   readonly path: string
   /** With `request` and `path`, identifies a write that must be applied only once. */
   readonly idempotencyKey: number | null
+  /** On a lookup, the component whose entry is wanted (see `hasSharedCache`). It goes no further than the cache. */
+  readonly origin?: string
 }
 
 /** One attempt of a call. To a queue, it publishes a message. */
@@ -118,7 +120,7 @@ type Cancelled = ReplyTo & { readonly type: 'cancelled' }
 export type Reset = { readonly type: 'reset' }
 
 /** Puts an entry into a cache. It has no reply. */
-export type Fill = { readonly type: 'fill'; readonly request: number; readonly route: string; readonly key: number }
+export type Fill = Pick<Subject, 'request' | 'route' | 'key' | 'origin'> & { readonly type: 'fill' }
 
 export type Check = { readonly type: 'check'; readonly round: number }
 export type CheckReply = {

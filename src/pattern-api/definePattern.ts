@@ -214,6 +214,8 @@ export interface Pattern extends Model {
   readonly ratioMetrics?: readonly string[]
   /** Only the pattern of a design has this. It compiles another design, without waiting for any code to load. */
   openDesign?(document: unknown): DesignResult
+  /** Only the pattern of a design has this: the last engine that changed the traces of designs like it. */
+  readonly correctedInEngine?: number
   /** Only a pattern with a learner's program has this. It returns the pattern to display after an edit of the source. */
   forProgram?(source: string): Pattern
 }

@@ -157,7 +157,7 @@ export function createSimulationBridge(
       ...NEW_RUN_STATE,
       // Showing a run clears a failure and its retry action. Any other retry action belongs to the notice, so it stays.
       retry: before.status === 'failed' ? null : before.retry,
-      otherEngine: otherEngineOf(run),
+      otherEngine: otherEngineOf(run, pattern),
       ...(keepsTrace ? {} : { frontier: 0, coverage: {}, recordingVersion: before.recordingVersion + 1 }),
       ...extraState,
     })

@@ -5,7 +5,7 @@ import type { Intervention } from './intervention.ts'
  * Version of the simulation's rules. Under the same engine version, a run always produces the same trace, byte for
  * byte.
  */
-export const ENGINE = '6'
+export const ENGINE = '7'
 
 export type ParameterValue = number | string | boolean
 

@@ -1,8 +1,11 @@
 // What each release left in the browser must open whole. browserState/ holds real visits to each release.
 import { afterEach, expect, test, vi } from 'vitest'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
+import { currentBranch } from '../../src/session/branches/tree.ts'
 import { parseSession } from '../../src/session/persistence/savedSession.ts'
 import { createFakeStorage } from '../../src/session/testing/fakeStorage.ts'
+import { createTestSession } from '../../src/session/testing/testSession.ts'
+import { createFakeWorkers } from '../../src/worker/fakeWorkers.ts'
 import state1_0_0 from './browserState/1.0.0.json' with { type: 'json' }
 import state1_1_0 from './browserState/1.1.0.json' with { type: 'json' }
 import state1_2_0 from './browserState/1.2.0.json' with { type: 'json' }
@@ -251,6 +254,22 @@ test('the draft of 1.10.0 opens, and so does its imported design, whose services
   const { design } = JSON.parse(state1_10_0.localStorage['faultline.design.mymyny320dj3xb'])
   expect(tab.readDraft('token-bucket')?.text).toContain('// Refill first')
   expect(tab.useMyDesigns.getState()).toMatchObject({ designs: [{ design }], hasUnreadable: false })
+})
+
+test('of the runs of 1.10.0, only that design gets the notice of another engine', async () => {
+  const { sessionStorage } = state1_10_0
+  const notices = []
+  for (const saved of [sessionStorage['faultline.entry.1799410673206'], state1_10_0.localStorage['faultline.last']]) {
+    const session = await parseSession(saved, loadPattern)
+    if (!session || 'why' in session) throw new Error('The session does not open.')
+    const { useSession } = createTestSession(createFakeWorkers(loadPattern), loadPattern)
+    await useSession.getState().open(currentBranch(session.history.tree).run)
+    notices.push([useSession.getState().run?.engine, useSession.getState().otherEngine])
+  }
+  expect(notices).toEqual([
+    ['6', null],
+    ['6', '6'],
+  ])
 })
 
 const historyEntries = [

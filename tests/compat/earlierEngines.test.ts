@@ -9,13 +9,16 @@ import { CORRECTED_PATTERNS, otherEngineOf } from '../../src/runs/reading/otherE
 import { createSimulation } from '../../src/sim/simulation.ts'
 import { createTraceHash } from '../../src/sim/traceHash.ts'
 import { drawFaultyRun } from '../tools/faultedRuns.ts'
+import state1_10_0 from './browserState/1.10.0.json' with { type: 'json' }
 import design from './files/design-run.json' with { type: 'json' }
 import engine4 from './traces/engine-4.json' with { type: 'json' }
 import engine5 from './traces/engine-5.json' with { type: 'json' }
+import engine6 from './traces/engine-6.json' with { type: 'json' }
 
+const { design: sharedCache } = JSON.parse(state1_10_0.localStorage['faultline.design.mymyny320dj3xb'])
 const SEEDS = [1, 2, 3, 4, 5, 6]
 /** The hashes that each released engine gave. After engine 4, only those of the patterns that it corrected. */
-const RELEASED: Readonly<Record<string, Readonly<Record<string, string>>>> = { 4: engine4, 5: engine5 }
+const RELEASED: Readonly<Record<string, Readonly<Record<string, string>>>> = { 4: engine4, 5: engine5, 6: engine6 }
 const unchanged = Object.entries(RELEASED).flatMap(([engine, hashes]) =>
   [primer, ...registry]
     .filter(({ id }) => id in hashes && otherEngineOf({ engine, pattern: id }) === null)
@@ -24,12 +27,12 @@ const unchanged = Object.entries(RELEASED).flatMap(([engine, hashes]) =>
 
 test.each(Object.entries(CORRECTED_PATTERNS))('the upgrade notes name what engine %s corrected', (engine, ids) => {
   const notes = readFileSync(`${import.meta.dirname}/../../docs/upgrading.md`, 'utf8')
-  const section = notes.split(/^#+ /m).find((text) => text.startsWith(`Patterns corrected in engine ${engine}\n`))
+  const section = notes.split(/^#+ /m).find((text) => text.includes(` corrected in engine ${engine}\n`))
   expect(section && [...section.matchAll(/`([a-z-]+)`/g)].map(([, id]) => id)).toEqual(ids)
 })
 
-test('the patterns that engine 5 corrected have its hashes', () => {
-  expect(Object.keys(engine5)).toEqual(CORRECTED_PATTERNS[5])
+test.each([5, 6])('the patterns that engine %i corrected have its hashes', (engine) => {
+  expect(Object.keys(RELEASED[engine] ?? {})).toEqual(CORRECTED_PATTERNS[engine])
 })
 
 test.each(unchanged)('$id plays random faults as in engine $engine', { tags: 'long' }, async ({ load, released }) => {
@@ -50,6 +53,11 @@ describe('a run of another engine', () => {
     ['5', 'a pattern that was never corrected', { pattern: 'paxos' }, null],
     ['4', 'a design', design, null],
     ['5', 'a design', design, null],
+    ['6', 'a design', design, null],
+    ['6', 'a pattern that engine 6 corrected', { pattern: 'split-brain' }, null],
+    ['4', 'a design with a shared cache', { design: sharedCache }, '4'],
+    ['6', 'a design with a shared cache', { design: sharedCache }, '6'],
+    ['7', 'a design with a shared cache', { design: sharedCache }, null],
     ['4', 'a pattern that engine 5 corrected', { pattern: 'bloom-filter' }, '4'],
     ['5', 'a pattern that engine 5 corrected', { pattern: 'bloom-filter' }, null],
     ['3', 'a pattern that was never corrected', { pattern: 'paxos' }, '3'],
@@ -57,11 +65,13 @@ describe('a run of another engine', () => {
   ])('engine %s, %s', async (engine, _, input, otherEngine) => {
     const file = { ...input, faultline: 1, engine, until: 100, interventions: [] }
     expect(await simulate(JSON.stringify(file))).toMatchObject({ otherEngine, report: { run: { engine } } })
-    const { err } = await runCommand('run a.json', { 'a.json': JSON.stringify(file) })
-    expect(err.includes('was made with engine')).toBe(otherEngine !== null)
+    for (const command of ['run', 'why']) {
+      const { err } = await runCommand([command, 'a.json'], { 'a.json': JSON.stringify(file) })
+      expect(err.includes('was made with engine')).toBe(otherEngine !== null)
+    }
   })
 
-  test.each(['4', '5'])('still has its hash checked by verify: engine %s', async (engine) => {
+  test.each(['4', '5', '6'])('still has its hash checked by verify: engine %s', async (engine) => {
     const link = `#/leader-election?engine=${engine}&challenge=two-leaders&do=partition+n1,n2+%7C+n3,n4,n5+at+1s&end`
     const file = `Ada ${link} 6fd6dc826def89bf\nBob ${link} 0123456789abcdef`
     const { out } = await runCommand('verify a.txt --json', { 'a.txt': file })

@@ -28,6 +28,24 @@ const cellOf = async (table: Table, fault: Fault | null) =>
 const offerOf = async (table: Table, fault: Fault, id: string) =>
   inCatalogueOrder(await findRemedies(table, fault)).find((one) => one.id === id)
 
+test('each database behind a shared cache is a weak point, if every read needs it', async () => {
+  const databases = ['books', 'reviews']
+  const table = await tableOf({
+    faultlineDesign: 1,
+    components: [
+      { id: 'users', kind: 'client', routes: { read: 1 } },
+      { id: 'api', kind: 'service', routes: { read: databases.map((call) => ({ call, cache: 'redis' })) } },
+      { id: 'redis', kind: 'cache', warm: true },
+      ...databases.map((id) => ({ id, kind: 'database' })),
+    ],
+    connections: [
+      { from: 'users', to: 'api', timeoutMs: 1000 },
+      ...databases.map((to) => ({ from: 'api', to, timeoutMs: 500 })),
+    ],
+  })
+  for (const id of databases) expect(await cellOf(table, crash(id))).toMatch(/^✗/)
+})
+
 describe('dropped work', () => {
   const mailer = (queue: object, worker: object = {}) => ({
     faultlineDesign: 1,

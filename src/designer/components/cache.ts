@@ -1,4 +1,5 @@
-// A cache holds one entry per route and key. Its replicas are shards, and each restarts empty.
+// A cache holds one entry per route, key and origin, the component that the entry was read from. Its replicas are
+// shards, and each restarts empty.
 // Simplified: a fill takes no worker and no time, and a write invalidates nothing.
 
 import type { NodeInput } from '../../sim/model.ts'
@@ -13,9 +14,11 @@ import type { Behaviour } from './program.ts'
 import { respond, serverHandlers } from './server.ts'
 import type { NodeState } from './turn.ts'
 
+/** The entries of one route that come from one origin. The origin is only named if the route has several. */
+type Section = Pick<Fill, 'route' | 'origin'>
+
 export interface CacheData {
-  /** The routes that can be looked up in this cache. */
-  readonly routes: readonly string[]
+  readonly sections: readonly Section[]
   readonly entries: CacheEntries
 }
 
@@ -35,28 +38,41 @@ const shardsOf = ({ kind, replicas }: Cache | Cdn): number => (kind === 'cache' 
 export function startCache(component: Cache | Cdn, { id, restarted, random }: NodeInput, design: Design): CacheData {
   const { capacity, ttlMs } = component
   const shards = shardsOf(component)
-  const routes = routesCachedIn(component.id, design)
+  const sections = sectionsOf(component.id, design)
   const keysInShard = Math.ceil((keyCountOf(design) - (nodeIdsOf(component).indexOf(id) % shards)) / shards)
   const warm = component.warm && !restarted
-  const possible = keysInShard * routes.length
-  return { routes, entries: createEntries({ capacity, ttlMs, possible, warm, warmPhase: random / 0x1_0000_0000 }) }
+  const possible = keysInShard * sections.length
+  return { sections, entries: createEntries({ capacity, ttlMs, possible, warm, warmPhase: random / 0x1_0000_0000 }) }
 }
 
-function routesCachedIn(cacheId: string, design: Design): readonly string[] {
+function sectionsOf(cacheId: string, design: Design): readonly Section[] {
   const visits = allVisits(design).filter(({ to }) => to === cacheId)
-  return [...new Set(visits.map(({ route }) => route))]
+  return [...new Set(visits.map(({ route }) => route))].flatMap((route): Section[] => {
+    const origins = new Set(visits.flatMap((visit) => (visit.route === route && visit.origin) || []))
+    return origins.size > 1 ? [...origins].map((origin) => ({ route, origin })) : [{ route }]
+  })
 }
 
 /**
- * Numbers the entries of a shard without gaps, by key and then by route. Returns null for a route that is not cached
- * here, which only a request sent by hand can have.
+ * True if a route reads several components through one cache. Messages are part of a trace's hash, so only the lookups
+ * and fills of such a design name their origin.
+ */
+export function hasSharedCache(design: Design): boolean {
+  return design.components.some(
+    ({ id, kind }) => kind === 'cache' && sectionsOf(id, design).some(({ origin }) => origin !== undefined),
+  )
+}
+
+/**
+ * Numbers the entries of a shard without gaps, by key and then by section. Returns null for what is not cached here,
+ * which only a request sent by hand can ask for.
  */
 export function entryOf(
-  { component, data }: NodeState<Cache | Cdn, CacheData>,
-  { route, key }: Fill | Request,
+  { component, data: { sections } }: NodeState<Cache | Cdn, CacheData>,
+  { route, key, origin }: Fill | Request,
 ): number | null {
-  const routeIndex = data.routes.indexOf(route)
-  return routeIndex < 0 ? null : Math.floor(key / shardsOf(component)) * data.routes.length + routeIndex
+  const index = sections.findIndex((section) => section.route === route && (section.origin ?? origin) === origin)
+  return index < 0 ? null : Math.floor(key / shardsOf(component)) * sections.length + index
 }
 
 export const cache: Behaviour<Cache, CacheData> = {
@@ -64,16 +80,16 @@ export const cache: Behaviour<Cache, CacheData> = {
   on: {
     ...serverHandlers<Cache, CacheData>((turn, job) => {
       const { state } = turn
-      const { routes, entries } = state.data
+      const { sections, entries } = state.data
       const id = entryOf(state, job.message)
       const afterHit = id !== null && readEntry(entries, id, turn.elapsed)
-      if (afterHit) state.data = { routes, entries: afterHit }
+      if (afterHit) state.data = { sections, entries: afterHit }
       respond(turn, job, afterHit ? 'hit' : 'miss')
     }),
     fill({ state, elapsed }, { message }: Received<Fill>) {
-      const { routes, entries } = state.data
+      const { sections, entries } = state.data
       const id = entryOf(state, message)
-      if (id !== null) state.data = { routes, entries: writeEntry(entries, id, elapsed) }
+      if (id !== null) state.data = { sections, entries: writeEntry(entries, id, elapsed) }
     },
   },
   show: ({ data }) => ({ entries: data.entries.size }),

@@ -2,10 +2,10 @@
 import type { Service } from '../design.ts'
 import type { Behaviour } from './program.ts'
 import { respond, serverHandlers } from './server.ts'
-import { NO_STEPS_RUNNING, runSteps, type StepData } from './steps.ts'
+import { runSteps, type StepData, startSteps } from './steps.ts'
 
 export const service: Behaviour<Service, StepData> = {
-  start: () => NO_STEPS_RUNNING,
+  start: (_component, _input, design) => startSteps(design),
   on: serverHandlers((turn, job) => {
     const { routes } = turn.state.component
     const { route } = job.message

@@ -1,12 +1,13 @@
 // Runs the steps of a service or a worker, in order. The first step that fails ends them, unless it is optional.
 // Simplified: a parallel step waits for all its calls, even after one has failed.
 
+import { merge } from '../../sim/merge.ts'
 import { EMPTY, lookUp, type PersistentMap, put, without } from '../../sim/persistentMap.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
-import type { CallStep, PublishStep, Service, Step, Worker } from '../design.ts'
+import type { CallStep, Design, PublishStep, Service, Step, Worker } from '../design.ts'
 import { isFailure, type Result, type Subject } from '../messages.ts'
 import { startCall } from '../policies/calls.ts'
-import { cacheNodeOf } from './cache.ts'
+import { cacheNodeOf, hasSharedCache } from './cache.ts'
 import { isCancelled } from './cancellableJobs.ts'
 import type { Job, Origin, Turn } from './turn.ts'
 
@@ -15,9 +16,12 @@ export interface StepData {
   readonly joins: SortedMap<{ readonly remaining: number; readonly result: Result }>
   /** For each call that concurrent cache misses share, the steps that wait for it. */
   readonly sharedCalls: PersistentMap<SortedMap<Continuation>>
+  readonly namesOrigins: boolean
 }
 
-export const NO_STEPS_RUNNING: StepData = { joins: SortedMap.EMPTY, sharedCalls: EMPTY }
+export function startSteps(design: Design): StepData {
+  return { joins: SortedMap.EMPTY, sharedCalls: EMPTY, namesOrigins: hasSharedCache(design) }
+}
 
 export type StepTurn = Turn<Service | Worker, StepData>
 
@@ -95,9 +99,10 @@ function readThroughCache(
 ): void {
   const cache = turn.dependencyOn(cacheId)
   const { request, route, key } = subject
+  const entry = turn.state.data.namesOrigins ? { route, key, origin: call } : { route, key }
 
   function fill(later: Turn, result: Result): void {
-    if (result === 'done') later.send(cacheNodeOf(cache.target, key), { type: 'fill', request, route, key })
+    if (result === 'done') later.send(cacheNodeOf(cache.target, key), { type: 'fill', request, ...entry })
   }
 
   function fetch(current: StepTurn, onFetched: Continuation): void {
@@ -110,7 +115,7 @@ function readThroughCache(
     startCall(current, current.dependencyOn(call), subject, origin, onResult, lateFill ? fill : null)
   }
 
-  startCall(turn, cache, subject, job, (later, result) => {
+  startCall(turn, cache, merge(subject, entry), job, (later, result) => {
     if (result === 'hit' || isCancelled(later, job)) done(later, 'done')
     else if (coalesce) shareCall(later, `${call} ${route} ${key}`, fetch, done)
     else fetch(later, done)

@@ -10,7 +10,7 @@ import { type Delivery, isFailure, type Result } from '../messages.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
 import type { Behaviour } from './program.ts'
 import { createJob, finishWork, ownTimeMs, releaseWorker, submit } from './server.ts'
-import { NO_STEPS_RUNNING, runSteps, type StepData } from './steps.ts'
+import { runSteps, type StepData, startSteps } from './steps.ts'
 import type { Job, Task, Turn } from './turn.ts'
 
 interface WorkerData extends StepData {
@@ -64,7 +64,7 @@ const PROCESS: Task<Delivery, WorkerTurn> = {
 
 export const worker: Behaviour<Worker, WorkerData> = {
   start: (component, _, design) => ({
-    ...NO_STEPS_RUNNING,
+    ...startSteps(design),
     held: Object.fromEntries(sourcesOf(component, design).map((source) => [source, 0])),
   }),
   onStart: poll,

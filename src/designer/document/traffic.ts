@@ -8,6 +8,8 @@ export interface Visit {
   readonly to: string
   readonly route: string
   readonly chance: number
+  /** For a lookup in a cache, the component that a miss reads. */
+  readonly origin?: string
 }
 
 /** A component on one route, and the visits that it makes for each of its requests. */
@@ -62,7 +64,8 @@ export function visitsFrom(design: AnyDesign, from: string, route: string): Visi
   return flattenSteps(steps).flatMap(({ step, chance }) => {
     if ('publish' in step) return [{ from, to: step.publish, route, chance }]
     const call = { from, to: step.call, route: step.route ?? route, chance }
-    return step.cache === undefined ? [call] : [{ ...call, to: step.cache }, call]
+    if (step.cache === undefined) return [call]
+    return [{ ...call, to: step.cache, ...(!step.write && chance > 0 && { origin: step.call }) }, call]
   })
 }
 

@@ -64,8 +64,8 @@ export function targetToCache(design: Design, caller: Caller, among?: readonly s
 }
 
 /**
- * Sends the caller's reads of `target` through the cache. A cache has one entry per route and key, so it serves only
- * the first read of a route. A caller that has no such read gets one.
+ * Sends the caller's reads of `target` through the cache. Two such reads on one route would share their entries, so
+ * it serves only the first. A caller that has no such read gets one.
  */
 export function cacheReads(design: Design, caller: Caller, cache: string, target: string): Caller {
   const calls = servedSteps(design, caller).filter(({ step }) => targetOf(step) === target)

@@ -89,7 +89,7 @@ function startAttempt(turn: Turn, call: Call, pooledMs?: number): void {
 
 function createRequest(turn: Turn, id: number, call: Call): Request {
   const { dependency, subject, origin, deadlineAt, attempts } = call
-  return {
+  const request: Request = {
     type: 'request',
     call: id,
     attempt: attempts.attempt,
@@ -103,6 +103,7 @@ function createRequest(turn: Turn, id: number, call: Call): Request {
     idempotencyKey: subject.idempotencyKey ?? (dependency.sendsIdempotencyKey ? origin.idempotencyKey : null),
     deadlineMs: deadlineAt === Number.POSITIVE_INFINITY ? null : Math.round(deadlineAt - turn.elapsed),
   }
+  return subject.origin === undefined ? request : merge(request, { origin: subject.origin })
 }
 
 function withOpenChanged(

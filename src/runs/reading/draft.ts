@@ -106,7 +106,7 @@ export async function readDraft(draft: RunDraft, load: PatternLoader): Promise<R
       return {
         ok: true,
         run: { ...run, parameters, ...(design && { design }) },
-        otherEngine: otherEngineOf(run),
+        otherEngine: otherEngineOf(run, pattern),
         ...(comparison && { comparison }),
         ...(dropped.length > 0 && { dropped }),
       }
