@@ -12,7 +12,7 @@ import { createFakeWorkers } from '../worker/fakeWorkers.ts'
 import { createTestSession } from './testing/testSession.ts'
 
 const baseRun: Run = { ...defaultRun(toyPattern), parameters: { requestRate: 40 } }
-const crash: Intervention = { kind: 'crash', node: 'n2', at: 1_000_000 }
+const crash = { kind: 'crash', node: 'n2', at: 1_000_000 } satisfies Intervention
 const restart: Intervention = { kind: 'restart', node: 'n2', at: 2_000_000 }
 
 const loadToy = async (id: string) => (id === 'toy' ? toyPattern : null)
@@ -239,6 +239,16 @@ describe('editing', () => {
     expect(state()).toMatchObject({ otherEngine: null, run: { engine: ENGINE } })
     state().undo()
     expect(state()).toMatchObject({ otherEngine: '0.9' })
+  })
+
+  test('does not rewind a run whose earlier engine counts as current', async () => {
+    const { state, usePlayback, settle } = await openSession({ ...baseRun, engine: '6' })
+    usePlayback.getState().seek(crash.at)
+    state().addInterventions(crash)
+    await settle()
+
+    expect(usePlayback.getState().playheadUs).toBeGreaterThanOrEqual(crash.at)
+    expect(state().tree?.branches).toHaveLength(1)
   })
 
   test('ignores a late batch that marks the previous run as done', async () => {

@@ -4,11 +4,12 @@
 import type { MarkingJob } from '../marking/jobs.ts'
 import type { CodeJob } from '../runs/code/codeJob.ts'
 import type { Answer, Check } from '../runs/grading/answer.ts'
+import { otherEngineOf } from '../runs/reading/otherEngine.ts'
 import { designKey } from '../runs/subjects/designOfRun.ts'
 import type { ViolationJob } from '../runs/why/violationJob.ts'
 import type { Attempt } from '../search/attempt.ts'
 import type { Coverage } from '../sim/coverage.ts'
-import type { Run } from '../sim/run.ts'
+import { ENGINE, type Run } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { DesignJob } from '../weakPoints/cases/judgeDesign.ts'
 import type { PackedEvents } from './packEvents.ts'
@@ -16,12 +17,13 @@ import type { PackedEvents } from './packEvents.ts'
 /**
  * True if two runs differ only in their interventions, end time, notes and the layout of their design, so that one
  * simulation can continue as the other. The page and the worker both use this, so they agree on which part of the trace
- * stays valid.
+ * stays valid. An earlier engine that counts as current is no difference.
  */
 export function canReuseSimulation(before: Run, after: Run): boolean {
   const identity = ({ interventions: _, until: __, notes: ___, parameters, design, ...otherFields }: Run) =>
     JSON.stringify([Object.entries(otherFields).sort(), Object.entries(parameters).sort(), designKey(design)])
-  return identity(before) === identity(after)
+  const normalized = (run: Run) => ({ ...run, engine: otherEngineOf(run) ?? ENGINE })
+  return identity(normalized(before)) === identity(normalized(after))
 }
 
 /**
