@@ -658,6 +658,31 @@ test.each([
   expect(notes).not.toMatch(/s3cr3t|example\.org/)
 })
 
+test.each([
+  [`wss://\${DOMAIN}/board`, false],
+  [`postgres://shop:s3cr3t@\${DB_HOST}/board`, false],
+  ['unix:///board', false],
+  ['https://example.org//board', false],
+  [`wss://\${DOMAIN:-board}/socket`, true],
+  [`\${SCHEME}://board/socket`, true],
+  ['//board/socket', true],
+  ['dns:///board:50051', true],
+])('the address %s names the service “board”: %s', (address, isNamed) => {
+  const { wiring } = imported(compose(`portal: { ports: [80], environment: { LINK: "${address}" } }`, 'board:'))
+  expect(wiring.includes('portal > board')).toBe(isNamed)
+})
+
+test('a path neither displaces a real call nor is taken for an outside host', () => {
+  const { wiring, notes } = imported(
+    compose(
+      `portal: { ports: [80], environment: { BOARD: "wss://\${DOMAIN}/board", HELP: "https://\${DOMAIN}/help" } }`,
+      'board: { environment: { PORTAL_URL: "http://portal" } }',
+    ),
+  )
+  expect(wiring).toEqual(['Users > portal', 'board > portal'])
+  expect(notes).not.toMatch(/→|outside/)
+})
+
 test('an outside address in a command is listed too', () => {
   expect(imported(compose('api: { command: "serve --rates https://example.org" }')).notes).toContain('api.command: ')
 })
