@@ -71,3 +71,12 @@ test.each([
 ])('“%s” is refused', async (command, reason) => {
   expect(await runCommand(command, FILES)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(reason) })
 })
+
+test.each([
+  ['a design', 'import -', JSON.stringify({ ...DESIGN, connections: [] }), 'users'],
+  ['an exported flowchart', 'import -', 'graph LR\nUsers:::faultline-client\nAPI:::faultline-service', 'Users'],
+  ['a kept client', 'import - --keep Admin', 'graph LR\nUsers --> API\nAdmin[Admin user]', 'Admin user'],
+])('%s that “run” would refuse is not imported', async (_, command, text, name) => {
+  const err = expect.stringContaining(`“${name}” has no target`)
+  expect(await runCommand(command, { '-': text })).toMatchObject({ code: 2, out: '', err })
+})

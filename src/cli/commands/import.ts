@@ -1,6 +1,7 @@
 // The `import` command: prints the design of a flowchart or a Compose file. Its read-back and its notes go to
 // standard error, so that the design can be piped.
 import type { Design } from '../../designer/design.ts'
+import { isUnwired } from '../../designer/document/unfinished.ts'
 import { writeDesign } from '../../designer/document/writeDesign.ts'
 import type { ImportResult } from '../../designer/exchange/importDesign.ts'
 import { NOTE_TITLES } from '../../designer/exchange/importTexts.ts'
@@ -36,6 +37,8 @@ export async function importCommand(args: readonly string[], io: Io): Promise<nu
   if (result.why) throw new UsageError(result.why)
   const { scaling, design = scaling?.design } = result
   if (scaling && !options.flag('scale-down')) throw trafficError(scaling, path)
+  const unwired = design?.components.find((component) => isUnwired(design, component))
+  if (unwired) throw new UsageError(lacksConnection(unwired.name ?? unwired.id))
   for (const paragraph of scaling?.paragraphs ?? []) printToStderr(io, paragraph)
   for (const line of design ? readBackLines(design, io.language) : []) io.err(`${toSafeLine(line)}\n`)
   if (result.sourceKeys) io.err(`${readBackTexts[io.language].guessed}\n`)
@@ -86,6 +89,10 @@ const GUESSES: LocalizedText = {
   en: 'Check the kinds, traffic, capacities and timings, which are guesses. The design lists its guessed numbers under "guessed".',
   fr: 'Vérifiez les types, le trafic, les capacités et les durées, qui sont des hypothèses. L’architecture liste ses valeurs estimées sous "guessed".',
 }
+const lacksConnection = (name: string): LocalizedText => ({
+  en: `The design could not be run, because “${name}” has no target to call or no queue to consume. Connect it in the file, or leave it out.`,
+  fr: `L’architecture ne pourrait pas être exécutée, car « ${name} » n’a pas de cible à appeler ou pas de file à consommer. Reliez ce composant dans le fichier, ou retirez-le.`,
+})
 const firstFlowchart = (count: number): LocalizedText => ({
   en: `This file has ${count} flowcharts, and the first was read. Choose another with “--flowchart N”.`,
   fr: `Ce fichier contient ${count} diagrammes, dont le premier a été lu. Choisissez-en un autre avec « --flowchart N ».`,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Design } from '../design.ts'
 import { confirmGuess } from '../document/guesses.ts'
+import { whyUnfinished } from '../document/unfinished.ts'
 import { writeDesign } from '../document/writeDesign.ts'
 import { editComponent } from '../editing/changes.ts'
 import { removeComponent } from '../editing/components.ts'
@@ -18,6 +19,7 @@ test.each([
   ['User --> a --> User', 'User > a', 'a → User: Responses'],
   ['Browser --> GW --> Users', 'Browser > GW, GW > Users', 'Users: Imported as a service'],
   ['c --> a; User --> a --> b --> c', 'User > a, a > b, b > c', 'c → a: Requests or messages would go round'],
+  ['User --> a --> LB --> a', 'User > a, a > LB', 'LB: A proxy that has no target'],
   ['User --> LB --> web1 & web2 --> DB', 'LB > web, User > LB, web > DB', 'web1, web2: Merged'],
   ['User --> a --> Redis', 'User > a, a > Redis', 'Redis: Imported as a database'],
   ['User --> a --> Valkey & b', 'User > a, a > Valkey, a > b', 'Valkey: Imported as a database'],
@@ -190,6 +192,33 @@ test('a large system is cut down to the limits, and a huge one is refused', () =
   expect(notes).toMatch(/^n19: A design has at most 20 components.*\nWeb: The number of replicas was reduced/)
   expect(imported(`graph LR\nUser --> ${chain(20)}`, { kept: ['n19'] }).notes).toMatch(/^n18: A design has at most/)
   expect(importDesign(`graph LR\n${chain(5000)}`, 'en').why?.en).toContain('too large')
+})
+
+describe('when the limit cuts a box', () => {
+  const crowd = (size: number) =>
+    `User --> ${Array.from({ length: size - 1 }, (_, index) => `n${index}`).join(' --> ')}`
+  const cutFrom = (notes: string) => [...notes.matchAll(/^(.*): A design has at most 20/gm)].map(([, name]) => name)
+
+  test.each([
+    [19, 'Browser --> Console', ['Browser', 'Console']],
+    [17, 'Browser --> CDN --> LB --> Console', ['Browser', 'CDN', 'LB', 'Console']],
+    [19, 'n17 --> Gateway --> Stock & Prices', ['Gateway', 'Stock', 'Prices']],
+    [18, 'n16 --> Gateway --> Stock & Prices', ['Prices']],
+  ])('beside %i others, %s loses %j', (size, arrows, cut) => {
+    const { design, notes } = chart(`${crowd(size)}; ${arrows}`)
+    expect(cutFrom(notes)).toEqual(cut)
+    expect(whyUnfinished(design)).toBeUndefined()
+  })
+
+  test.each([
+    ['Browser --> LB --> Console', 'Browser', 'LB > Console'],
+    ['n18 --> Kafka --> Worker', 'Worker', 'Kafka > Worker'],
+  ])('in %s, keeping %s also keeps what it needs', (arrows, key, connection) => {
+    const { design, kinds, wiring } = imported(`graph LR\n${crowd(20)}; ${arrows}`, { kept: [key] })
+    expect(kinds).toHaveProperty(key)
+    expect(wiring).toContain(connection)
+    expect(whyUnfinished(design)).toBeUndefined()
+  })
 })
 
 test('a fault script is not taken for an import', () => {

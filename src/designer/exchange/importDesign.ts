@@ -1,11 +1,12 @@
 // Turns a Mermaid flowchart or a Compose file into a design to start from.
 import type { Language, LocalizedText } from '../../text/localizedText.ts'
 import type { Design } from '../design.ts'
+import { isUnwired } from '../document/unfinished.ts'
 import type { Scaling } from '../scaling/scaleDown.ts'
 import { adaptSketch } from './adapt/adaptSketch.ts'
 import { fitLimits, withShortNames } from './adapt/fitLimits.ts'
 import { mergeReplicas, mergeStandbys } from './adapt/mergeReplicas.ts'
-import { applyRule } from './adapt/rule.ts'
+import { applyRule, convert, isProxy } from './adapt/rule.ts'
 import { skipBox } from './adapt/skipBox.ts'
 import { isCompose } from './compose/isCompose.ts'
 import { readCompose } from './compose/readCompose.ts'
@@ -67,5 +68,16 @@ function importSketch(drawn: Sketch, lang: Language, { kinds, kept = [] }: Impor
   const restorable = marked
     .filter(({ key, whySkipped, isKept }) => whySkipped || isKept || dropped.includes(key))
     .map(({ key, name }) => ({ key, name: texts.excerptOf(name) }))
-  return { ...buildDesign(sketch), sourceKeys, restorable }
+  return { ...buildWiredDesign(sketch), sourceKeys, restorable }
+}
+
+/** Only building shows that a proxy has no target after all, because each of its arrows would close a cycle. */
+function buildWiredDesign(sketch: Sketch): ImportResult {
+  const built = buildDesign(sketch)
+  if ('why' in built) return built
+  const unwired = built.design.components.map((component) => isUnwired(built.design, component))
+  const settled = applyRule(sketch, (box) =>
+    isProxy(box) && unwired[sketch.boxes.indexOf(box)] ? convert(box, 'service', texts.proxyAsService) : null,
+  )
+  return settled === sketch ? built : buildWiredDesign(settled)
 }

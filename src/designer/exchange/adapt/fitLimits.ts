@@ -1,7 +1,9 @@
 // Cuts a sketch down to a design's limits on components, nodes and names.
 import { COMPONENTS_MAX, DISPLAY_NAME_MAX, NODES_MAX } from '../../document/limits.ts'
+import { KINDS, targetKindsOf } from '../../kinds.ts'
 import * as texts from '../importTexts.ts'
-import { adapted, type Box, reachedFrom, type Sketch, skipped } from '../sketch/sketch.ts'
+import { adapted, type Box, reachedFrom, type Sketch, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
+import { is } from './rule.ts'
 
 /** A longer name hides its neighbours on the canvas. */
 const SHORT_NAME_MAX = 24
@@ -24,8 +26,8 @@ export function withShortNames(sketch: Sketch): Sketch {
 /** The boxes are returned in the order in which requests reach them, so a cycle is broken at the arrow that leads back. */
 export function fitLimits(sketch: Sketch): Sketch {
   const ordered = inOrderOfReach(sketch)
-  const dropped = ordered.toSorted((a, b) => Number(!a.isKept) - Number(!b.isKept)).slice(COMPONENTS_MAX)
-  const kept = ordered.filter((box) => !dropped.includes(box))
+  const kept = boxesThatFit(sketch, ordered)
+  const dropped = ordered.filter((box) => !kept.includes(box))
   const replicasMax = replicasThatFit(kept)
   const isReduced = ({ replicas = 1 }: Box) => replicas > replicasMax
   const longNames = [sketch, ...kept].flatMap(({ name = '' }) => (name.length > DISPLAY_NAME_MAX ? name : []))
@@ -40,6 +42,26 @@ export function fitLimits(sketch: Sketch): Sketch {
       ...longNames.map((name) => adapted(name, texts.shortenedName)),
     ],
   }
+}
+
+/** What the user keeps comes first, with a partner if it needs one. A box whose partners were all cut goes too. */
+function boxesThatFit(sketch: Sketch, ordered: readonly Box[]): Box[] {
+  const wanted = new Set(ordered.filter(({ isKept }) => isKept))
+  for (const box of wanted) for (const partner of partnersOf(sketch, box).slice(0, 1)) wanted.add(partner)
+  const fitting = new Set([...new Set([...wanted, ...ordered])].slice(0, COMPONENTS_MAX))
+  const isStranded = (box: Box) => {
+    const partners = partnersOf(sketch, box)
+    return partners.length > 0 && !partners.some((partner) => fitting.has(partner))
+  }
+  for (let box = [...fitting].find(isStranded); box; box = [...fitting].find(isStranded)) fitting.delete(box)
+  return ordered.filter((box) => fitting.has(box))
+}
+
+/** A client or a proxy cannot run without one of its targets, nor a worker without its queue. */
+function partnersOf(sketch: Sketch, box: Box): Box[] {
+  if (box.kind === 'worker') return sourcesOf(sketch, box).filter(is('queue'))
+  if (box.kind !== 'client' && !KINDS[box.kind].forwards) return []
+  return targetsOf(sketch, box).filter(is(...targetKindsOf(box.kind)))
 }
 
 /** A breadth-first search from each client in turn, then from the boxes that no request reaches. */
