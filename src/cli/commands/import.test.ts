@@ -1,3 +1,4 @@
+import { basename } from 'node:path'
 import { expect, test } from 'vitest'
 import { simulate } from '../../api/simulate.ts'
 import { runCommand } from '../testing.ts'
@@ -38,6 +39,34 @@ test('import prints a design that runs, and says separately what it skipped and 
   )
   expect((await runCommand('run - --until 1s', { '-': out })).code).toBe(0)
 })
+
+test.each([
+  ['compose.yml', 'compose.override.yml'],
+  ['shop/docker-compose.yaml', 'shop/docker-compose.override.yml'],
+  ['docker-compose.yml', 'compose.override.yaml'],
+])('beside %s, a note names %s and the command that merges them', async (path, override) => {
+  const files = { [path]: FILES['compose.yml'] }
+  const [alone, beside] = [
+    await runCommand(['import', path], files),
+    await runCommand(['import', path], { ...files, [override]: '' }),
+  ]
+  const [first, second] = [path, override].map((file) => basename(file))
+  expect(beside).toMatchObject({ code: 0, out: alone.out })
+  expect(beside.err).toContain(`Skipped\n  ${second}: This file was not read.`)
+  expect(beside.err).toContain(`“docker compose -f ${first} -f ${second} config”`)
+  expect(alone.err).not.toContain('override')
+})
+
+test.each(['-', 'merged.yml', 'compose.override.yml', 'shop/compose.yml'])(
+  'Compose would not add compose.override.yml to “%s”, so no note names it',
+  async (path) => {
+    const files = { 'compose.override.yml': '', [path]: FILES['compose.yml'] }
+    expect(await runCommand(['import', path], files)).toMatchObject({
+      code: 0,
+      err: expect.not.stringContaining('override'),
+    })
+  },
+)
 
 test('a flowchart can be chosen, and a skipped service kept', async () => {
   expect((await runCommand('import README.md', FILES)).err).toContain('has 2 flowcharts')

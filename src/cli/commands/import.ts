@@ -1,5 +1,6 @@
 // The `import` command: prints the design of a flowchart or a Compose file. Its read-back and its notes go to
 // standard error, so that the design can be piped.
+import { basename, dirname, join } from 'node:path'
 import type { Design } from '../../designer/design.ts'
 import { isUnwired } from '../../designer/document/unfinished.ts'
 import { writeDesign } from '../../designer/document/writeDesign.ts'
@@ -7,7 +8,7 @@ import type { ImportResult } from '../../designer/exchange/importDesign.ts'
 import { NOTE_TITLES } from '../../designer/exchange/importTexts.ts'
 import { nameWithKind, readBack } from '../../designer/exchange/readBack.ts'
 import { readBackTexts } from '../../designer/exchange/readBackTexts.ts'
-import { groupNotes } from '../../designer/exchange/sketch/sketch.ts'
+import { groupNotes, type ImportNote, skipped } from '../../designer/exchange/sketch/sketch.ts'
 import { importFile } from '../../runs/files/importFile.ts'
 import { unknownName } from '../../sim/interventions/syntax/unknownName.ts'
 import type { Language, LocalizedText } from '../../text/localizedText.ts'
@@ -32,7 +33,8 @@ export async function importCommand(args: readonly string[], io: Io): Promise<nu
   if (kept.length > 0) result = await importFile(text, io.language, { flowchartIndex, kept })
 
   if (flowchartCount > 1 && !flowchart) printToStderr(io, firstFlowchart(flowchartCount))
-  for (const line of noteLines(result, io.language)) io.err(`${toSafeLine(line)}\n`)
+  const notes = [...overrideNotes(path, io), ...result.notes]
+  for (const line of noteLines(notes, io.language)) io.err(`${toSafeLine(line)}\n`)
   if (result.restorable?.some(({ key }) => !kept.includes(key))) printToStderr(io, HOW_TO_KEEP)
   if (result.why) throw new UsageError(result.why)
   const { scaling, design = scaling?.design } = result
@@ -57,7 +59,28 @@ function keysOf(wanted: string, { restorable = [], sourceKeys = [], why }: Impor
   throw new UsageError(unknownName({ en: 'skipped service', fr: 'de service ignoré' }, wanted, names))
 }
 
-function noteLines({ notes }: ImportResult, lang: Language): string[] {
+/** Compose merges an override file by itself, but only into a file that has one of its default names. */
+const COMPOSE_FILE = /^(?:docker-)?compose\.ya?ml$/
+const OVERRIDE_FILES = ['compose', 'docker-compose'].flatMap((stem) => [
+  `${stem}.override.yml`,
+  `${stem}.override.yaml`,
+])
+
+function overrideNotes(path: string, io: Io): ImportNote[] {
+  const name = basename(path)
+  const override = COMPOSE_FILE.test(name) && OVERRIDE_FILES.find((file) => isFile(join(dirname(path), file), io))
+  return override ? [skipped(override, overrideNotRead(`docker compose -f ${name} -f ${override} config`))] : []
+}
+
+function isFile(path: string, io: Io): boolean {
+  try {
+    return io.readFolder(path) === null
+  } catch {
+    return false
+  }
+}
+
+function noteLines(notes: readonly ImportNote[], lang: Language): string[] {
   return (['skipped', 'unreached', 'adapted'] as const).flatMap((kind) => {
     const lines = groupNotes(notes, kind, lang).map(({ reason, subjects }) => `  ${subjects}${COLON[lang]} ${reason}`)
     return lines.length > 0 ? [NOTE_TITLES[kind][lang], ...lines] : []
@@ -89,6 +112,10 @@ const GUESSES: LocalizedText = {
   en: 'Check the kinds, traffic, capacities and timings, which are guesses. The design lists its guessed numbers under "guessed".',
   fr: 'Vérifiez les types, le trafic, les capacités et les durées, qui sont des hypothèses. L’architecture liste ses valeurs estimées sous "guessed".',
 }
+const overrideNotRead = (command: string): LocalizedText => ({
+  en: `This file was not read. To merge the two, run “${command}” in their folder, and import its output.`,
+  fr: `Ce fichier n’a pas été lu. Pour fusionner les deux, lancez « ${command} » dans leur dossier, puis importez la sortie.`,
+})
 const lacksConnection = (name: string): LocalizedText => ({
   en: `The design could not be run, because “${name}” has no target to call or no queue to consume. Connect it in the file, or leave it out.`,
   fr: `L’architecture ne pourrait pas être exécutée, car « ${name} » n’a pas de cible à appeler ou pas de file à consommer. Reliez ce composant dans le fichier, ou retirez-le.`,
