@@ -1,12 +1,14 @@
 // An arrow from a cache to X means that each of its callers reads X through it.
 import * as fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { sampleSize } from '../../../tests/tools/level.ts'
 import type { Design } from '../design.ts'
 import { displayName } from '../document/wiring.ts'
 import { isCaller } from '../editing/changes.ts'
 import { servedSteps } from '../editing/defaultSteps.ts'
+import { designOf } from '../testing.ts'
 import { importDesign } from './importDesign.ts'
+import { writeMermaid } from './mermaid/writeMermaid.ts'
 import type { Kind } from './sketch/sketch.ts'
 import { imported, outlineOf } from './testing.ts'
 
@@ -79,6 +81,71 @@ test('a cache whose origin would close a cycle is put in front of nothing else',
   expect(notes).toContain('Search → Cache: The caller cannot call')
 })
 
+test.each(['Mailer', 'SendGrid'])('a cache in front of %s gets one note, whose advice works', (consumer) => {
+  const draw = (arrow: string) =>
+    `User --> Web --> Search; Web & Search --> Redis & Books[(Books)]; Redis ${arrow} ${consumer}`
+  const { notes } = importDesign(`graph LR\n${draw('-->')}`, 'en')
+  expect(notes).toMatchObject([{ kind: 'adapted', subject: 'Redis', why: { en: expect.stringContaining(consumer) } }])
+  for (const { kinds, wiring } of [chart(draw('-->|jobs|')), chart(draw('-->'), { Redis: 'queue' })]) {
+    expect(kinds.Redis).toBe('queue')
+    expect(wiring.filter((connection) => connection.endsWith(`> ${consumer}`))).toEqual([
+      expect.stringContaining('Redis'),
+    ])
+  }
+})
+
+describe('an exported flowchart', () => {
+  /** Each service lists its calls, as `target` or `cache:target`. The first service is the one that users call. */
+  function designWith(services: Record<string, string>): Design {
+    const stepOf = (text: string) => {
+      const [call = '', cache] = text.split(':').reverse()
+      return { call, ...(cache && { cache }) }
+    }
+    const steps = Object.values(services).flatMap((calls) => calls.split(' ').map(stepOf))
+    const others = [...new Set(steps.map(({ call }) => call))].filter((id) => !(id in services))
+    return designOf({
+      components: [
+        { id: 'users', kind: 'client', routes: { read: 1 } },
+        ...Object.entries(services).map(([id, calls]) => ({
+          id,
+          kind: 'service' as const,
+          routes: { read: calls.split(' ').map(stepOf) },
+        })),
+        ...others.map((id) => ({ id, kind: id === 'search' ? ('service' as const) : ('database' as const) })),
+        ...[...new Set(steps.flatMap(({ cache }) => cache ?? []))].map((id) => ({ id, kind: 'cache' as const })),
+      ],
+      connections: [{ from: 'users', to: 'web' }],
+    })
+  }
+
+  test.each<[Record<string, string>, string[]]>([
+    [{ web: 'redis:books loans' }, []],
+    [{ web: 'search redis:books' }, []],
+    [{ web: 'redis:books valkey:loans' }, []],
+    [{ web: 'redis:books desk', desk: 'redis:loans' }, []],
+    [{ web: 'books redis:loans' }, ['Redis --> Loans']],
+    [{ web: 'redis:search books' }, ['Redis --> Search']],
+    [{ web: 'books redis:loans desk', desk: 'redis:fines' }, ['Redis --> Loans']],
+    [{ web: 'redis:books redis:loans' }, ['Redis --> Loans', 'Redis --> Books']],
+    [{ web: 'books redis:loans valkey:loans' }, ['Redis --> Loans', 'Valkey --> Loans']],
+  ])('of %j keeps what each cache fronts, with the arrows %j', (services, arrows) => {
+    const design = designWith(services)
+    const text = writeMermaid(design, 'en')
+    const result = imported(text)
+    expect(text.match(/(?:Redis|Valkey) --> \w+/g) ?? []).toEqual(arrows)
+    expect(result).toMatchObject({ ...outlineOf(design), notes: '' })
+    expect(cachedReads(result.design)).toEqual(cachedReads(design))
+  })
+
+  test('says that it skips an arrow from a cache to what none of its callers calls', () => {
+    const text = writeMermaid(designWith({ web: 'redis:books desk', desk: 'loans' }), 'en')
+    expect(imported(`${text}Redis --> Loans`)).toMatchObject({
+      wiring: imported(text).wiring,
+      notes: expect.stringMatching(/^redis → loans: /),
+    })
+  })
+})
+
 const CLIENT = 'Visitors'
 const SERVICES = ['Desk', 'Search', 'Mailer', 'Fines']
 const CACHES = ['Redis', 'Memcached', 'Hotcache']
@@ -115,8 +182,10 @@ test('in a random flowchart, each arrow means what it says, or a note names it o
     // A client with several targets becomes one client for each.
     const wiring = outlineOf(design).wiring.map((connection) => connection.replace(/ \(\w+\)/, ''))
     const reads = cachedReads(design)
-    // A box without traffic keeps its arrows, so that note excuses nothing.
-    const subjects = notes.filter(({ kind }) => kind !== 'unreached').map(({ subject }) => subject)
+    // A box without traffic keeps its arrows, and so does a cache that fronts a service, so those notes excuse nothing.
+    const subjects = notes
+      .filter(({ kind, why }) => kind !== 'unreached' && !why.en.startsWith('Its callers read'))
+      .map(({ subject }) => subject)
     const isNoted = (...parts: string[]) => parts.some((part) => subjects.includes(part))
     for (const [from, to] of arrows) {
       if (isNoted(from, to, `${from} → ${to}`)) continue

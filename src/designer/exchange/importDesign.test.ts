@@ -54,10 +54,16 @@ test.each([
   ['User --> a & b', 'User (b)', 'requests to b'],
   ['User --> LB --> a & b', 'LB', 'forwards “read” and “write” to a; forwards “b” to b'],
   ['User --> a --> Cache --> DB', 'a', 'reads from DB (database) through Cache (cache)'],
-  ['User --> a --> Cache --> b', 'a', 'reads from b through Cache (cache)'],
   ['User --> a --> Acme', 'a', 'for “read” and “write”, calls Acme'],
 ])('%s is adapted, which the read-back shows without a note', (body, name, line) => {
   expect(chart(body)).toMatchObject({ lines: { [name]: expect.stringContaining(line) }, notes: '' })
+})
+
+test('a cache that points to a service fronts it, and the user is told', () => {
+  expect(chart('User --> a --> Cache --> b')).toMatchObject({
+    lines: { a: expect.stringContaining('reads from b through Cache (cache)') },
+    notes: expect.stringMatching(/^Cache: Its callers read “b” through it[^\n]*$/),
+  })
 })
 
 test('numbered workers behind a broker are one pool, and nothing publishes to its dead-letter queue', () => {

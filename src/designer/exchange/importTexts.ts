@@ -226,6 +226,10 @@ export const cacheAsQueue: LocalizedText = {
   en: 'Imported as a queue, because jobs or messages seem to go through it. If it also caches data, add a cache to the design.',
   fr: 'Importé comme file de messages, car des tâches ou des messages semblent y transiter. S’il sert aussi de cache, ajoutez un cache à l’architecture.',
 }
+export const cacheBeforeService = (name: string): LocalizedText => ({
+  en: `Its callers read “${excerptOf(name)}” through it, and wait for that service after a miss. If that service consumes messages from it instead, change the cache’s kind to queue, or label their arrow “jobs”.`,
+  fr: `Ses appelants lisent « ${excerptOf(name)} » à travers lui, et attendent ce service après un défaut de cache. Si ce service y consomme plutôt des messages, donnez au cache le type « file de messages », ou ajoutez le libellé « jobs » à leur flèche.`,
+})
 export const holdsNoJobs: LocalizedText = {
   en: 'Assumed to hold no jobs, because the worker that uses it gets its work from another component.',
   fr: 'Supposé ne contenir aucune tâche, car le worker qui l’utilise reçoit son travail d’un autre composant.',

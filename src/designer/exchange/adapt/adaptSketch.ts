@@ -10,6 +10,7 @@ import {
   settleProxy,
   settleStore,
   skipResponses,
+  withExportedOrigins,
 } from './callRules.ts'
 import { settleClient, skipIdleClient, splitClient, withClients } from './clientRules.ts'
 import { findCdn, findThirdParty, skipSubcontractor } from './providerRules.ts'
@@ -50,5 +51,6 @@ export function adaptSketch(sketch: Sketch, lang: Language): Sketch {
     orderTargets,
     splitClient,
   ]
-  return [findCdn, splitQueue].reduce(applyRule, withClients(rules.reduce(applyRule, sketch), lang))
+  const adapted = rules.reduce(applyRule, withExportedOrigins(sketch))
+  return [findCdn, splitQueue].reduce(applyRule, withClients(adapted, lang))
 }

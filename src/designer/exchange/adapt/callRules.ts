@@ -7,11 +7,12 @@ import {
   type Box,
   cluesOf,
   reachedFrom,
+  type Sketch,
   skipped,
   sourcesOf,
   targetsOf,
 } from '../sketch/sketch.ts'
-import { convert, is, isCallable, isDatabaseProxy, isProxy, type Rule } from './rule.ts'
+import { applyChange, convert, is, isCallable, isDatabaseProxy, isProxy, type Rule } from './rule.ts'
 
 /** A container that is called `storage` or `queue` is no store if it depends on others. */
 export const settleStore: Rule = (box, sketch) => {
@@ -63,6 +64,19 @@ export const lookAside: Rule = (box, sketch) => {
     removed: origins.map((origin) => arrowBetween(box, origin)),
     added: callers.flatMap((caller) => origins.map((origin) => arrowBetween(caller, origin))),
   }
+}
+
+/** An exported cache gives its callers no connection. Each of them reads through it the origins that it already calls. */
+export function withExportedOrigins(sketch: Sketch): Sketch {
+  const caches = sketch.boxes.filter(({ kind, isExact }) => kind === 'cache' && isExact)
+  return caches.reduce((current, cache) => {
+    const called = sourcesOf(current, cache).flatMap((caller) => targetsOf(current, caller))
+    const origins = targetsOf(current, cache).filter((target) => isCallable(target) && called.includes(target))
+    return applyChange(current, cache, {
+      boxes: [{ ...cache, origins: origins.map(({ key }) => key) }],
+      removed: origins.map((origin) => arrowBetween(cache, origin)),
+    })
+  }, sketch)
 }
 
 export const settleProxy: Rule = (box, sketch) => {

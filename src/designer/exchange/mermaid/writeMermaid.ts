@@ -1,9 +1,11 @@
-// Writes a design as a Mermaid flowchart, which reads back with the same names, kinds, replicas and connections.
+// Writes a design as a Mermaid flowchart, which reads back with the same names, kinds, replicas and connections, and
+// with each cache in front of the same components.
 import { capitalize } from '../../../text/grammar.ts'
 import type { Language, LocalizedText } from '../../../text/localizedText.ts'
 import type { Component, Design } from '../../design.ts'
 import type { Kind } from '../sketch/sketch.ts'
 import { escapeLabel } from './labels.ts'
+import { originArrowsOf } from './originArrows.ts'
 
 export const MERMAID_OMISSIONS: LocalizedText = {
   en: 'A flowchart leaves out traffic, capacities, timings, routes, policies, zones, failover, autoscaling and objectives. The JSON file keeps them.',
@@ -33,13 +35,14 @@ export function kindOfClass(className: string | undefined): Kind | undefined {
 /** Mermaid's keywords, such as `end` and `class`, are in lower case. */
 const nodeId = capitalize
 
-export function writeMermaid({ name, components, connections }: Design, lang: Language): string {
+export function writeMermaid(design: Design, lang: Language): string {
+  const { name, components, connections } = design
   return [
     ...(name === undefined ? [] : ['---', `title: ${quoteTitle(name)}`, '---']),
     'flowchart LR',
     `  %% ${MERMAID_OMISSIONS[lang]}`,
     ...components.map((component) => `  ${writeNode(component)}`),
-    ...connections.map(({ from, to }) => `  ${nodeId(from)} --> ${nodeId(to)}`),
+    ...[...connections, ...originArrowsOf(design)].map(({ from, to }) => `  ${nodeId(from)} --> ${nodeId(to)}`),
     '',
   ].join('\n')
 }

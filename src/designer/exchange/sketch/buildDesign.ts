@@ -9,10 +9,10 @@ import { addComponent } from '../../editing/components.ts'
 import { emptyDesign } from '../../editing/emptyDesign.ts'
 import { watchNewBacklog } from '../../editing/objectives.ts'
 import { reaches } from '../../editing/reach.ts'
-import { isProxy } from '../adapt/rule.ts'
+import { is, isProxy } from '../adapt/rule.ts'
 import * as texts from '../importTexts.ts'
 import { applyAccess } from './applyAccess.ts'
-import { cacheOf, connectArrow } from './connectArrow.ts'
+import { cacheOf, connectArrow, connectExportedCache } from './connectArrow.ts'
 import { namesSender } from './guessKind.ts'
 import { callOnWritesOnly, withPublishingAsWrites, withWritesPastCaches } from './guessRoutes.ts'
 import { adapted, arrowName, type Box, cluesOf, type ImportNote, type Sketch, skipped, targetsOf } from './sketch.ts'
@@ -33,9 +33,14 @@ export function buildDesign(sketch: Sketch): EditResult & { readonly notes: read
   let design = withComponents(sketch)
   const idOf = (box: Box) => design.components[sketch.boxes.indexOf(box)]?.id ?? ''
   const arrows = sketch.boxes.flatMap((from) => targetsOf(sketch, from).map((to) => ({ from, to })))
+  /** The services that a cache points to, each with that cache. */
+  const fronted = new Map<Box, Box>()
   function addArrow({ from, to }: (typeof arrows)[number]): void {
-    const origins = originsOf(sketch, to)
-    const result = connectArrow(design, from, idOf(from), idOf(to), origins.map(idOf))
+    const origins = originsOf(sketch, from, to)
+    const result =
+      to.isExact && origins.length > 0
+        ? connectExportedCache(design, idOf(from), idOf(to), origins.map(idOf))
+        : connectArrow(design, from, idOf(from), idOf(to), origins.map(idOf))
     if ('why' in result) {
       notes.push(skipped(arrowName(from, to), result.why))
       return
@@ -43,15 +48,19 @@ export function buildDesign(sketch: Sketch): EditResult & { readonly notes: read
     const policies = nginxPolicies(from, to)
     if (policies) notes.push(adapted(arrowName(from, to), texts.nextServer))
     design = editConnection(watchNewBacklog(result.design, design), idOf(from), idOf(to), policies ?? {})
-    const bypassed = origins.filter((origin) => cacheOf(design, idOf(from), idOf(origin)) !== idOf(to))
-    notes.push(...bypassed.map((origin) => skipped(`${arrowName(from, to)} → ${origin.name}`, texts.secondOrigin)))
+    for (const origin of to.isExact ? [] : origins)
+      if (cacheOf(design, idOf(from), idOf(origin)) !== idOf(to))
+        notes.push(skipped(`${arrowName(from, to)} → ${origin.name}`, texts.secondOrigin))
+      else if (is('service', 'third-party')(origin)) fronted.set(origin, to)
   }
   // Caches come last, when it is known which of their caller's targets leads to a database. Redis may be a store too.
-  const rank = (to: Box) => (to.kind !== 'cache' ? 0 : to.origins ? 1 : /cache/i.test(cluesOf(to)) ? 2 : 3)
-  const ranked = arrows.toSorted((a, b) => rank(a.to) - rank(b.to))
+  const hasOrigins = (from: Box, to: Box) => originsOf(sketch, from, to).length > 0
+  const rank = ({ from, to }: (typeof arrows)[number]) =>
+    to.kind !== 'cache' ? 0 : hasOrigins(from, to) ? 1 : /cache/i.test(cluesOf(to)) ? 2 : 3
+  const ranked = arrows.toSorted((a, b) => rank(a) - rank(b))
   // A change of routes may move a cache, so a caller whose caches have origins gets them once its routes are settled.
   const late = ranked.filter(
-    ({ from, to }) => to.kind === 'cache' && targetsOf(sketch, from).some((one) => one.origins),
+    ({ from, to }) => to.kind === 'cache' && targetsOf(sketch, from).some((one) => hasOrigins(from, one)),
   )
   for (const arrow of ranked) if (!late.includes(arrow)) addArrow(arrow)
   // A name suggests that only writes call a service, unless its arrows say that it is read.
@@ -69,6 +78,7 @@ export function buildDesign(sketch: Sketch): EditResult & { readonly notes: read
   design = withWritesPastCaches(design, sketch.boxes.filter(({ access }) => access === 'read').map(idOf))
   design = senders.map(idOf).reduce(callOnWritesOnly, design)
   for (const arrow of late) addArrow(arrow)
+  for (const [service, cache] of fronted) notes.push(adapted(cache.name, texts.cacheBeforeService(service.name)))
   design = withoutIdleBacklogs(design)
   notes.push(...unreachedNotes(design, sketch.boxes.filter(({ isStage }) => isStage).map(idOf)))
   const counted = sketch.boxes.filter(({ replicas }) => replicas).map((box) => componentPlace(idOf(box)))
@@ -123,4 +133,6 @@ function unreachedNotes(design: Design, stages: readonly string[]): ImportNote[]
     }))
 }
 
-const originsOf = ({ boxes }: Sketch, { origins = [] }: Box): Box[] => boxes.filter(({ key }) => origins.includes(key))
+function originsOf(sketch: Sketch, caller: Box, { origins = [] }: Box): Box[] {
+  return sketch.boxes.filter((box) => origins.includes(box.key) && targetsOf(sketch, caller).includes(box))
+}

@@ -33,6 +33,20 @@ export function connectArrow(
   return checkEdit(editComponent(link(design, from, to), from, cacheReads(design, caller, to, target)))
 }
 
+/** An exported cache fronts all the origins that its caller calls, even one that has another cache too. */
+export function connectExportedCache(
+  design: Design,
+  from: string,
+  cache: string,
+  origins: readonly string[],
+): EditResult {
+  const readThrough = (current: Design, origin: string) => {
+    const caller = findComponent(current, from)
+    return isCaller(caller) ? editComponent(current, from, cacheReads(current, caller, cache, origin)) : current
+  }
+  return checkEdit(origins.reduce(readThrough, link(design, from, cache)))
+}
+
 /** Returns the cache through which a component reads its target, if there is one. */
 export function cacheOf(design: Design, id: string, target: string): string | undefined {
   const caller = findComponent(design, id)
