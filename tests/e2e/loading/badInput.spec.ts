@@ -1,6 +1,7 @@
 // Malformed, hostile or invalid input gets one clear error message in the user's language, and the app keeps working.
 import { faultTexts } from '../../../src/app/lab/faults/texts.ts'
 import { openLastRun, openReadablePart } from '../../../src/session/texts.ts'
+import state1_10_0 from '../../compat/browserState/1.10.0.json' with { type: 'json' }
 import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
@@ -217,13 +218,17 @@ test('never executes HTML from a link', async ({ page }) => {
   expect(await page.evaluate(() => 'pwned' in window)).toBe(false)
 })
 
-test('a link of engine 4 has a warning only if its pattern was corrected', async ({ page }) => {
+test('a link of engine 4 has a warning only if its pattern was corrected, and one of 6 if its design shares a cache', async ({
+  page,
+}) => {
   const lab = labOf(page)
   await lab.open('#/paxos?engine=4&seed=7&until=60s&end')
   await expect(lab.playback.getByRole('button', { name: lab.labels.playback.pause })).toBeVisible()
   await expect(lab.notices.getByRole('alert')).toHaveCount(0)
   await page.evaluate(() => location.assign('#/split-brain?engine=4&seed=7&end'))
   await expect(lab.notices.getByRole('alert')).toContainText(lab.labels.notices.otherEngine('4'))
+  await page.evaluate((link) => location.assign(link), JSON.parse(state1_10_0.localStorage['faultline.last']).link)
+  await expect(lab.notices.getByRole('alert')).toContainText(lab.labels.notices.otherEngine('6'))
 })
 
 test('a run from another engine version opens paused, with a warning that only needs dismissing', async ({ page }) => {
