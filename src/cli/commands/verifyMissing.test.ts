@@ -44,6 +44,18 @@ test('lists the students who lack an answer with what else they handed in, and l
   expect(csvParse(written.c?.slice(1) ?? '').map(({ Points }) => Points)).toEqual(['1', '0', '', ''])
 })
 
+test.each([
+  ['Emailed it to you at 23:50', true],
+  ['2 attachments', true],
+  ['4 January 2027 10:00 AM', true],
+  ['2027/01/04 11:50:00 PM GMT+1', false],
+  ['5 mins 3 secs', false],
+])('whether the cell “%s” is listed as other work: %s', async (cell, isListed) => {
+  const file = `Name,Link,Note\nAnn,"${SOLUTION}",\nBen,,${cell}`
+  const { out } = await runCommand(`verify in --challenge ${ITEM}`, { in: file })
+  expect([out.includes(`[Note] ${cell}`), out.includes('Nothing else')]).toEqual([isListed, !isListed])
+})
+
 test('a class in which everyone attempted everything needs no option', async () => {
   const { out, written } = await runCommand(`verify in ${BOTH} --marks m`, { in: `Ann ${SOLUTION} ${OTHER_SOLUTION}` })
   expect(out).not.toContain('missing')

@@ -33,8 +33,11 @@ const NEXT_URL = /https?(?::\/\/|%(?:25)*3A)|(?:#|%23)\/|\swww\./i
 const SUMMARY_LABEL =
   /^(?:(?:grand |sous |sub ?)?tota(?:l|ls|ux)|(?:overall |group |class )?(?:average|mean)|moyenne|somme|sum|gesamt)(?: (?:generale?|globale|du groupe|de la classe|students?|etudiants?|\d+))*$/
 
-/** Matches a cell that an export adds: a score, a duration such as "5 mins 3 secs", or a date with its time. */
-const FIGURE_OR_DATE = /^(?:\P{L}*|(?:\d+ \p{L}+ ?)+|.{0,40}\d:\d\d.{0,12})$/u
+/**
+ * Matches a cell that an export adds: a score, a duration such as "5 mins 3 secs", or a date in figures. A date in words
+ * cannot be told from a student's note, so it is shown.
+ */
+const FIGURE_OR_DATE = /^(?:\P{L}*(?:[AP]M)?(?: GMT\P{L}*)?|(?:\d+ (?:s|sec|min|h|hour|heure|day|jour)s? ?)+)$/u
 
 /** `file` is the text of a file, or the cells of a spreadsheet. */
 export function readSubmissions(file: string | readonly Row[], choice: ColumnChoice = {}): Submissions {
