@@ -459,6 +459,13 @@ export const otherWorksheet: LocalizedText = {
   fr: 'Ce formulaire ne contient aucun participant de celui qui est ouvert. Téléchargez-le depuis le même devoir Moodle.',
 }
 
+export function submittedSince(names: readonly string[]): LocalizedText {
+  return {
+    en: `The date of submission has changed for ${listFirst(names)}, so the open archive is out of date. Download the archive again, and choose both files together.`,
+    fr: `La date de remise a changé pour ${listFirst(names)} : l’archive ouverte n’est plus à jour. Téléchargez de nouveau l’archive, puis choisissez les deux fichiers ensemble.`,
+  }
+}
+
 export const differentAssignments: LocalizedText = {
   en: 'No student of the archive is in this grading worksheet. Download both from the same Moodle assignment.',
   fr: 'Aucun étudiant de l’archive ne figure dans ce formulaire d’évaluation. Téléchargez les deux depuis le même devoir Moodle.',

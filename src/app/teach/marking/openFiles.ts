@@ -77,6 +77,7 @@ async function prepareToAdd(inputs: readonly File[]): Promise<Action> {
   if (!source.table) throw new InputError(texts.notAWorksheet)
   const choice = !added.table && open.file?.sheet ? { sheet: open.file.sheet } : {}
   const file = await readClass(source, choice)
+  if (source.folder && !added.folder) requireSameSubmissions(file, open.file)
   if (source.folder) return () => void readAgain({ source, choice })
   requireSameAssignment(file, open.file)
   return () => void readAgain({ source, choice: { noAttachments: open.choice.noAttachments ?? false } })
@@ -90,6 +91,15 @@ function requireSameAssignment(newer: ClassFile, older: ClassFile | null): void 
     older?.submissions.some((other) => other.keys[0] === keys[0] && other.name === name),
   )
   if (!isKnown) throw new InputError(texts.otherWorksheet)
+}
+
+/** The open archive has the former work of a student who has submitted since. */
+function requireSameSubmissions(newer: ClassFile, older: ClassFile | null): void {
+  const formerDates = new Map(older?.submissions.map(({ keys, submittedAt }) => [keys[0], submittedAt]))
+  const changed = newer.submissions.filter(
+    ({ keys, submittedAt }) => submittedAt && submittedAt !== (formerDates.get(keys[0]) ?? submittedAt),
+  )
+  if (changed.length > 0) throw new InputError(texts.submittedSince(changed.map(({ name }) => name)))
 }
 
 function startWork(source: ClassSource): MarkingWork {
