@@ -28,7 +28,7 @@ export function moodleGradeOf(
     return { computed: null, earlier: null, isResubmitted: false, isKept: false }
   const computed = Math.min(maximumGrade, toHundredths((maximumGrade * earned) / maximum))
   const cell = cells[gradeIndex]?.trim() ?? ''
-  const earlier = isFilled(cell) && toHundredths(parsePoints(cell) ?? Number.NaN) !== computed ? cell : null
+  const earlier = isFilled(cell) && !isGrade(cell, computed) ? cell : null
   const resubmitted = isResubmitted(cells, columns)
   return {
     computed,
@@ -36,4 +36,9 @@ export function moodleGradeOf(
     isResubmitted: resubmitted,
     isKept: earlier !== null && !resubmitted && !mayReplace(earlier),
   }
+}
+
+/** Whether a cell of the worksheet has this grade, to the nearest hundredth. */
+export function isGrade(cell: string, grade: number): boolean {
+  return toHundredths(parsePoints(cell) ?? Number.NaN) === grade
 }

@@ -10,8 +10,7 @@ import { csvFormatRows } from 'd3-dsv'
 import { BYTE_ORDER_MARK, withoutControlCharacters, withoutFormulas } from '../runs/files/csvLine.ts'
 import { breakEmoticons } from '../text/moodleEmoticons.ts'
 import { toUploadDate } from './moodleDate.ts'
-import type { MoodleGrade } from './moodleGrade.ts'
-import { parsePoints } from './points.ts'
+import { isGrade, type MoodleGrade } from './moodleGrade.ts'
 import { indexOfHeading, isFeedbackColumn, type Worksheet } from './reading/worksheet.ts'
 import * as texts from './texts.ts'
 
@@ -50,7 +49,7 @@ export function gradesUpload(worksheet: Worksheet, outcomes: readonly RowOutcome
   const replaced = conflictsWhere(({ isKept, isResubmitted }) => !isKept && !isResubmitted)
   const withFormerFeedback = rows.filter(
     ({ row, cells, grade }) =>
-      grade !== null && grade !== parsePoints(cells[worksheet.gradeIndex] ?? '') && hasFeedback(worksheet, row),
+      grade !== null && !isGrade(cells[worksheet.gradeIndex] ?? '', grade) && hasFeedback(worksheet, row),
   )
   return {
     count,
@@ -97,6 +96,12 @@ function fillRows(worksheet: Worksheet, outcomes: readonly RowOutcome[]): Filled
   })
 }
 
+/**
+ * The least grade that Moodle stores, which its usual two decimals show as 0. In `process_import_grades`, Moodle 5.3 skips
+ * every 0 (see `$grademodified`), and 4.5 and 5.2 skip it for a student who has only a comment.
+ */
+const STORED_ZERO = '0.00001'
+
 function formatUpload(worksheet: Worksheet, rows: readonly FilledRow[], withFeedback: boolean): string {
   const { gradeIndex, feedbackIndex } = worksheet
   const columns = worksheet.columns.filter(
@@ -105,10 +110,11 @@ function formatUpload(worksheet: Worksheet, rows: readonly FilledRow[], withFeed
   const [idIndex, dateIndex] = [indexOfHeading(worksheet.columns, 'id'), indexOfHeading(worksheet.columns, 'modified')]
 
   function formatCell({ cells, grade, feedback }: FilledRow, index: number): string {
+    const cell = cells[index]?.trim() ?? ''
+    if (index === gradeIndex && grade === 0) return isGrade(cell, 0) ? '' : STORED_ZERO
     // Moodle's `unformat_float` accepts a decimal point in every language, but a comma only in some.
     if (index === gradeIndex) return String(grade ?? '')
     if (index === feedbackIndex) return toHtml(feedback)
-    const cell = cells[index]?.trim() ?? ''
     if (index === dateIndex) return withoutControlCharacters(toUploadDate(cell))
     // A lone dash stands for no date.
     return index === idIndex || /^-?[\d.,]*$/.test(cell) ? withoutControlCharacters(cell) : withoutFormulas(cell)

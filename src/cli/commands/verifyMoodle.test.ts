@@ -40,7 +40,7 @@ const ANSWERS = [
   [`${TENTH_TERM} ${TWO_LEADERS.replace('challenge', 'engine=4&challenge').slice(0, -4)}`],
 ] as const
 /** Moodle skips the empty cells of the last two rows, without a link and with a truncated one. */
-const GRADES = ['20', '13.33', '0', '', '']
+const GRADES = ['20', '13.33', '0.00001', '', '']
 
 const english = worksheet(ENGLISH, '20.00', ANSWERS)
 const french = worksheet(FRENCH, '20,00', ANSWERS)
@@ -169,4 +169,24 @@ test.each([
 ])('with the options “%s” and the headings “%s”, refuses because of “%s”', async (options, headings, message) => {
   const result = await fill(csvFormatRows(worksheet(headings, '20.00', ANSWERS)), options)
   expect(result).toMatchObject({ code: 2, out: '', rows: [], err: expect.stringContaining(message) })
+})
+
+test('both uploads write a zero that Moodle stores, unless it already has one', async () => {
+  const failure = `${SITE}?challenge=two-leaders&do=cut+n1--n2+from+1s&end`
+  const earlier = ['', '20.00', '0.00', '0,00001']
+  const [headings = [], ...rows] = worksheet(
+    ENGLISH,
+    '20.00',
+    earlier.map((grade) => [failure, grade]),
+  )
+  const withoutFeedback = csvFormatRows([headings, ...rows.map((cells) => cells.with(-1, ''))])
+  const options = '--challenge leader-election/two-leaders --replace-grades'
+  const { written } = await fill(withoutFeedback, `${options} --feedback why.csv --marks marks.csv`)
+  const cellsOf = (file: string, index: number) => csvParseRows(written[file] ?? '', (cells) => cells[index]).slice(1)
+  for (const file of ['out.csv', 'why.csv']) expect(cellsOf(file, GRADE)).toEqual(['0.00001', '0.00001', '', ''])
+  expect(cellsOf('marks.csv', 1)).toEqual(['0', '0', '0', '0'])
+
+  const { err } = await fill(csvFormatRows([headings, ...rows]), options)
+  expect(err).toContain('as you asked: Zoé 2 (20.00 in Moodle, 0 here).')
+  expect(err).toContain('keep the feedback that they have in Moodle: Zoé 1, Zoé 2.')
 })
