@@ -88,6 +88,7 @@ verify <links.txt | table.csv | workbook.xlsx | submissions.zip | folder> [works
     --exercise ID              Count only this exercise (repeatable)
     --name COLUMN              Column that holds the names (repeatable)
     --link COLUMN              Column that holds the links (repeatable)
+    --id COLUMN                Column whose value says which rows are one student’s (repeatable)
     --sheet NAME               Sheet of the workbook to read
     --missing-as-zero          Give 0 for a missing answer, instead of leaving its mark empty
     --no-attachments           With Moodle’s worksheet alone, say that no file was attached (implies --missing-as-zero)
@@ -176,6 +177,7 @@ verify <liens.txt | tableau.csv | classeur.xlsx | travaux.zip | dossier> [formul
     --exercise ID              Ne compter que cet exercice (répétable)
     --name COLONNE             Colonne des noms (répétable)
     --link COLONNE             Colonne des liens (répétable)
+    --id COLONNE               Colonne dont la valeur désigne les lignes d’un même étudiant (répétable)
     --sheet NOM                Feuille du classeur à lire
     --missing-as-zero          Compter 0 pour une réponse manquante, au lieu de laisser sa note vide
     --no-attachments           Avec le seul formulaire de Moodle, exclure tout fichier joint (active --missing-as-zero)

@@ -8,7 +8,7 @@ import type { Student } from './student.ts'
 export interface Basis {
   /** What the part was worth. */
   readonly maximum: number
-  /** A hash of the student's answer to the part. */
+  /** A hash of the row's answer to the part. */
   readonly answer: string
   /** Moodle's date of the submission, or '' if it was not known. */
   readonly submittedAt: string
@@ -30,6 +30,10 @@ export type Adjustments = Readonly<Record<string, Adjustment>>
 export type Entries = Partial<Pick<Adjustment, 'points' | 'comment'>>
 
 export const NO_ADJUSTMENT: Adjustment = { points: {}, comment: '' }
+
+export function storedAdjustmentOf({ keys }: Pick<Student, 'keys'>, adjustments: Adjustments): Adjustment {
+  return keys.map((key) => adjustments[key]).find(Boolean) ?? NO_ADJUSTMENT
+}
 
 /** Merges new entries into an adjustment, and bases them on the present answer and weights. */
 export function enter(previous: Adjustment, entries: Entries, student: Student, points: Points): Adjustment {
@@ -57,13 +61,12 @@ export function confirmOutdated(adjustment: Adjustment, student: Student): Adjus
   return { ...adjustment, bases: Object.fromEntries(bases) }
 }
 
-/** Empties the entries that were made for an earlier answer. */
-export function clearOutdated(adjustment: Adjustment, student: Student): Adjustment {
-  const outdated = findOutdated(adjustment, student)
+/** Empties the entries of these parts, and the comment if they include `COMMENT`. */
+export function clearEntries(adjustment: Adjustment, ids: readonly string[]): Adjustment {
   return {
     ...adjustment,
-    points: Object.fromEntries(Object.entries(adjustment.points).filter(([id]) => !outdated.includes(id))),
-    comment: outdated.includes(COMMENT) ? '' : adjustment.comment,
+    points: Object.fromEntries(Object.entries(adjustment.points).filter(([id]) => !ids.includes(id))),
+    comment: ids.includes(COMMENT) ? '' : adjustment.comment,
   }
 }
 

@@ -7,7 +7,8 @@ export function describeColumns({ columns, submissions }: Submissions): Localize
   const hasFiles = submissions.some(({ files }) => files.length > 0)
   if (!columns) return [hasFiles ? readAsFolders : readAsLines]
   if (hasFiles) return [readAsFoldersWithWorksheet]
-  return (['names', 'id', 'links', 'hashes', 'explanations', 'ignored'] as const).flatMap((role) => {
+  const identifier = columns.chosenIds.length > 0 ? 'chosenIds' : 'id'
+  return (['names', identifier, 'links', 'hashes', 'explanations', 'ignored'] as const).flatMap((role) => {
     const roleColumns = [columns[role] ?? []].flat()
     if (roleColumns.length === 0 && role !== 'names' && role !== 'links') return []
     const label = COLUMN_ROLES[role]

@@ -1,6 +1,7 @@
 // The reasons for which a submission is left to the teacher, in English and French.
 import type { LocalizedText } from '../text/localizedText.ts'
-import { type Advice, type ColumnLabel, listColumns, listRows } from './texts.ts'
+import type { Conflict } from './conflict.ts'
+import { type Advice, type ColumnLabel, listColumns, listFirst, listRows } from './texts.ts'
 
 export const notSubmitted: LocalizedText = {
   en: 'This is a draft, which the student did not submit.',
@@ -73,17 +74,24 @@ export const changedAfterMarking: LocalizedText = {
   fr: 'La réponse a changé depuis votre correction.',
 }
 
-/** `entries` are the points as the teacher typed them, each with its row. */
-export function conflictingPoints(
-  title: string,
-  entries: readonly { readonly row: number; readonly points: string }[],
-): LocalizedText {
+export function describeConflict(title: string, { cause, entries }: Conflict): LocalizedText {
   const list = (language: keyof LocalizedText) =>
-    entries.map(({ row, points }) => `${points} (${listRows([row])[language]})`).join(', ')
-  return {
-    en: `You entered different points for “${title}” in this student’s rows: ${list('en')}. Enter the points that count.`,
-    fr: `Vous avez saisi des points différents pour « ${title} » dans les lignes de cet étudiant : ${list('fr')}. Saisissez ceux qui comptent.`,
+    listFirst(entries.map(({ row, points }) => `${points} (${listRows([row])[language]})`))
+  const texts: Record<Conflict['cause'], LocalizedText> = {
+    differing: {
+      en: `You entered different points for “${title}” in this student’s rows: ${list('en')}. Enter the points that count.`,
+      fr: `Vous avez saisi des points différents pour « ${title} » dans les lignes de cet étudiant : ${list('fr')}. Saisissez ceux qui comptent.`,
+    },
+    'partial-zero': {
+      en: `You entered a zero for “${title}” in only some of this student’s rows: ${list('en')}. Their answer earns more, so enter the points that count.`,
+      fr: `Vous avez saisi un zéro pour « ${title} » dans une partie seulement des lignes de cet étudiant : ${list('fr')}. Sa réponse vaut davantage : saisissez les points qui comptent.`,
+    },
+    lookalike: {
+      en: `You entered points for “${title}” in a row that may be this student’s: ${list('en')}. Enter the points here too, or choose the identifier.`,
+      fr: `Vous avez saisi des points pour « ${title} » dans une ligne qui est peut-être celle de cet étudiant : ${list('fr')}. Saisissez aussi les points ici, ou choisissez l’identifiant.`,
+    },
   }
+  return texts[cause]
 }
 
 export const severalPrograms: LocalizedText = {
@@ -175,7 +183,7 @@ export function otherRowDoubtful(rows: readonly number[]): LocalizedText {
 export function lookalikeDiffers(rows: readonly number[]): LocalizedText {
   const { en, fr } = listRows(rows)
   return {
-    en: `The same name or identifier has another mark in ${en}. Check whether it is the same student.`,
-    fr: `Le même nom ou identifiant figure ailleurs avec une autre note (${fr}). Vérifiez s’il s’agit du même étudiant.`,
+    en: `This mark is left empty, since it differs in ${en}, which may be the same student.`,
+    fr: `Cette note reste vide, car elle est différente ailleurs (${fr}), peut-être pour le même étudiant.`,
   }
 }

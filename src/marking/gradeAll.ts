@@ -3,12 +3,15 @@ import type { Answer } from '../runs/grading/answer.ts'
 import { type Grade, TOO_SLOW_TO_JUDGE } from '../runs/grading/gradeResult.ts'
 import type { Runner } from '../runs/workers/workerPool.ts'
 
+/** `short` and `long` are the two rounds of replays, and `first` and `second` the two attempts at programs. */
+export type Round = 'short' | 'first' | 'second' | 'long'
+
 export interface GradingOptions {
   /** Starts the workers that grade programs. It is called for the first attempts, and again if any was too slow. */
   startGraders(attempt: 'first' | 'second'): Runner<Required<Answer>, Grade>
   /** The grades known so far, which `gradeAll` adds to. Marking the same class again then runs no program twice. */
   readonly knownGrades?: Map<string, Grade>
-  onProgress?(done: number, total: number): void
+  onProgress?(done: number, total: number, round: Round): void
 }
 
 export function hasTimedOut({ error }: Grade): boolean {
@@ -47,7 +50,7 @@ export async function gradeAll(
       if (hasTimedOut(grade)) tooSlow.push(answer)
       else knownGrades.set(keyOf(answer), grade)
       reportKnownGrades()
-      onProgress?.(++done, unknown.length)
+      onProgress?.(++done, unknown.length, 'first')
     })
     await Promise.all(attempts).finally(() => graders.close())
   }
@@ -57,7 +60,7 @@ export async function gradeAll(
       for (const [index, answer] of tooSlow.entries()) {
         knownGrades.set(keyOf(answer), await graders.run(answer))
         reportKnownGrades()
-        onProgress?.(index + 1, tooSlow.length)
+        onProgress?.(index + 1, tooSlow.length, 'second')
       }
     } finally {
       graders.close()

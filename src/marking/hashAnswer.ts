@@ -1,46 +1,34 @@
-// Hashes a student's answer to one part, so that the teacher's entry for it can tell when the answer has changed.
+// Hashes the answer to one part in one row, so that the teacher's entry for it can tell when the answer has changed. The
+// hash is saved, so it covers only what the student handed in: not our wording, our engine or the student's other rows.
 import { JsonHash } from '../sim/jsonHash.ts'
-import { otherAddress } from './doubtTexts.ts'
-import { isJudged, itemsOf } from './linkResult.ts'
+import { isJudged, itemsOf, type LinkResult } from './linkResult.ts'
 import { EXPLANATION } from './points.ts'
-import { explanationOf } from './reading/explanation.ts'
-import { rowsOf, type Student } from './student.ts'
+import type { Student } from './student.ts'
 
 /** Stands for the teacher's comment where the id of a part is expected. */
 export const COMMENT = 'comment'
 
-/** Covers all the student's rows. */
-export function hashAnswer(student: Student, id: string): string {
-  const answers = rowsOf(student).map((row) => hashOf(answerIn(row, id, row.explanation, listUnread(row))))
-  return hashOf(answers.toSorted())
+export function hashAnswer(row: Student, id: string): string {
+  const links = linksFor(row, id).map(({ answer, source = '' }) => answer?.program ?? source)
+  return hashOf([links.toSorted(), wordsFor(row.explanation, id), listUnread(row)])
 }
 
-/** Marking files up to version 3 took an address on the line above a link for the start of that link. */
-const FORMER_ADDRESS = /<?(?:https?:\/\/|(?:(?<![\w./~-])[\w./~-]+)?#\/)(?:(?:\S|\n(?:>+ )*)*?&end>?|\S*)/gi
-
-/** Whether a marking file of version 2 or 3 would have this hash for the answer in one row. */
-export function isFormerHash(hash: string, row: Student, id: string): boolean {
-  const explanation = explanationOf(row.written, FORMER_ADDRESS)
-  const unread = listUnread(row)
-  const lists = explanation === row.explanation ? [unread] : [unread, unread.filter((why) => why !== otherAddress.en)]
-  return lists.some((list) => hashOf(answerIn(row, id, explanation, list)) === hash)
-}
-
-/** Returns the reasons for which some of a row's work could not be read. */
+/** Returns the ids of the pieces of a row's work that could not be read. */
 export function listUnread({ doubts }: Student): string[] {
-  return [...new Set(doubts.filter(({ when, only }) => when === 'unsolved' && !only).map(({ why }) => why.en))].sort()
+  return [...new Set(doubts.flatMap(({ unread }) => unread ?? []))].sort()
 }
 
-function answerIn(row: Student, id: string, explanation: string, unread: string[]): (string | string[])[] {
-  const links = row.links
-    .filter((link) => id === COMMENT || itemsOf(link).includes(id) || (id !== EXPLANATION && !isJudged(link)))
-    .map(({ answer, link, status }) => answer?.program ?? link ?? status)
-  // Moodle's two downloads space and punctuate the same text differently.
-  const words = id === EXPLANATION || id === COMMENT ? explanation.replace(/[^\p{L}\p{N}]/gu, '') : ''
-  return [links.toSorted(), words, unread]
+/** Returns the links that a part's points, or the comment, may depend on. */
+export function linksFor({ links }: Student, id: string): LinkResult[] {
+  return links.filter((link) => id === COMMENT || itemsOf(link).includes(id) || (id !== EXPLANATION && !isJudged(link)))
 }
 
-function hashOf(value: (string | string[])[]): string {
+/** Moodle's two downloads space and punctuate the same text differently. */
+export function wordsFor(explanation: string, id: string): string {
+  return id === EXPLANATION || id === COMMENT ? explanation.replace(/[^\p{L}\p{N}]/gu, '') : ''
+}
+
+export function hashOf(value: (string | string[])[]): string {
   const hash = new JsonHash()
   hash.addValue(value)
   return hash.digest()

@@ -29,6 +29,8 @@ export interface LinkResult {
   readonly attempt?: LocalizedText
   /** The name of the attached file that the run or the program came from. */
   readonly file?: string
+  /** The link as the student handed it in, without its site. Marking adds it, like `file`. */
+  readonly source?: string
   /** Set if the link is that of a challenge or an exercise, to which the student added nothing. */
   readonly isUntouched?: true
   /** Set if the answer leaves so little choice that students who work alone are bound to share it. */

@@ -12,9 +12,9 @@ import * as texts from './texts.ts'
 
 /**
  * Version 2 added the adjustments' `bases` and the choice `noAttachments`, and 3 `replacedGrade` and `isDamaged`. Version 4
- * added `missingAsZero`, and its bases cover all the rows of a student.
+ * added `missingAsZero`, and 5 the choice `ids`. Both changed the hashes in the bases: see `formerHashes.ts`.
  */
-const FORMAT_VERSION = 4
+const FORMAT_VERSION = 5
 
 export interface MarkingWork {
   readonly source: ClassSource
@@ -81,6 +81,7 @@ const markingFile = z
       fullestSheet: z.literal(true).exactOptional(),
       names: z.array(z.string()).exactOptional(),
       links: z.array(z.string()).exactOptional(),
+      ids: z.array(z.string()).exactOptional(),
       noAttachments: z.boolean().exactOptional(),
     }),
     table: table.exactOptional(),

@@ -85,7 +85,7 @@ export async function markClass(submissions: readonly Submission[], options: Mar
     const isOpen = (group: (typeof groups)[number]) => group.rows.some(({ jobs }) => jobs.some((job) => open.has(job)))
     for (const group of groups.filter((other) => !isOpen(other))) {
       const students = group.rows.map(({ submission, jobs }) => {
-        const links = jobs.flatMap((job) => withFileName(results.get(job), job.link))
+        const links = jobs.flatMap((job) => withSource(results.get(job), job.link))
         return toStudent(submission, links, assigned !== null)
       })
       for (const student of reconcile(group.people, students, assigned)) studentsByRow.set(student.row, student)
@@ -155,14 +155,14 @@ async function replay(
     resultsByKey.set(key, running)
     onResult(job, await running)
     done += 1
-    options.onProgress?.(done, jobs.length)
+    options.onProgress?.(done, jobs.length, round)
   }
 
   await Promise.all(jobs.map(run)).finally(() => workers.close())
 }
 
-function withFileName(result: LinkResult | undefined, { file }: SubmittedLink): LinkResult[] {
-  return result ? [{ ...result, ...(file && { file }) }] : []
+function withSource(result: LinkResult | undefined, { id, params, file }: SubmittedLink): LinkResult[] {
+  return result ? [{ ...result, source: JSON.stringify([id, params]), ...(file && { file }) }] : []
 }
 
 function markedItems(students: readonly Student[]): string[] {
@@ -186,6 +186,7 @@ function toStudent(submission: Submission, results: readonly LinkResult[], isAss
     solved: solvedBy(results),
     links: results.length > 0 ? results.map(({ doubt: _, ...result }) => result) : [explainMissingLink(submission)],
     otherIds,
+    ...(submission.chosenIds && { chosenIds: submission.chosenIds }),
     explanation,
     written,
     otherCells,

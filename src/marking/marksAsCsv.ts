@@ -2,15 +2,16 @@ import { BYTE_ORDER_MARK, formatCsvLine } from '../runs/files/csvLine.ts'
 import type { Language } from '../text/localizedText.ts'
 import type { Adjustments } from './adjustment.ts'
 import { describeDoubts } from './doubts.ts'
-import { changedAfterMarking, conflictingPoints } from './doubtTexts.ts'
+import { changedAfterMarking, describeConflict } from './doubtTexts.ts'
 import { explainGrade } from './explainGrade.ts'
 import type { Marks } from './marks.ts'
 import { countedMarkOf, isMissing } from './missing.ts'
 import { EXPLANATION, type Points, toHundredths, totalPoints } from './points.ts'
+import { keyOfName } from './reading/names.ts'
 import { type Score, scoreOf } from './score.ts'
-import { personOf, type Student } from './student.ts'
+import { describeOtherRows, isFirstRow, rowsOf, type Student } from './student.ts'
 import { adjustmentOf } from './studentAdjustment.ts'
-import { CSV_STATUSES, HEADINGS, noAttemptAt, pointsOutOf, sameStudentIn } from './texts.ts'
+import { CSV_STATUSES, HEADINGS, noAttemptAt, pointsOutOf } from './texts.ts'
 
 /** What the teacher decided for the whole class. */
 export interface Decisions {
@@ -44,7 +45,9 @@ export function marksAsCsv(
     const score = points && scoreOf(student, points, missingAsZero, adjustment)
     const marks = challenges.map((item) => finalMarkOf(student, item, score, missingAsZero))
     const missing = challenges.filter((item, index) => marks[index] === null && isMissing(student, item))
-    const conflicts = Object.entries(adjustment?.conflicts ?? {}).map(([id, entries]) => conflictingPoints(id, entries))
+    const conflicts = Object.entries(adjustment?.conflicts ?? {}).map(([id, conflict]) =>
+      describeConflict(id, conflict),
+    )
     const explanationPoints = score?.parts.find((part) => part.id === EXPLANATION)?.earned ?? null
     return [
       row,
@@ -57,7 +60,7 @@ export function marksAsCsv(
       // number or a date.
       identical.flatMap(({ rows }, index) => (rows.includes(row) ? [`#${index + 1}`] : [])).join(' '),
       toOneLine([
-        ...(student.sameStudent ? [sameStudentIn(student.sameStudent.rows)[language]] : []),
+        ...describeOtherRows(student).map((remark) => remark[language]),
         ...links.flatMap(({ file, why, attempt, grade }) => [
           ...(file && why ? [`[${file}]`] : []),
           ...[why, why && attempt, ...explainGrade(grade)].flatMap((text) => text?.[language] ?? []),
@@ -80,27 +83,46 @@ export function marksAsCsv(
   return toCsv([headingRow, ...body], language)
 }
 
-/** Formats the short table: each submission's name and total, which is empty while the teacher has yet to decide it. */
+/** Formats the short table: each student's name and total, which is empty while the teacher has yet to decide it. */
 export function namesAndMarksAsCsv(
   students: readonly Student[],
   language: Language,
   { missingAsZero, points, adjustments = {} }: Decisions & { readonly points: Points },
 ): string {
   const headingRow = [HEADINGS.name[language], pointsOutOf(toHundredths(totalPoints(points)))[language]]
-  const body = students.map((student) => [
-    distinctName(student, students, language),
+  const people = students.filter(isFirstRow)
+  const names = listDistinctNames(people, language)
+  const body = people.map((student, index) => [
+    names[index] ?? '',
     round(scoreOf(student, points, missingAsZero, adjustmentOf(student, adjustments)).earned),
   ])
   return toCsv([headingRow, ...body], language)
 }
 
-/** The identifier, or else the row, stands in for a missing name and tells namesakes apart. */
-function distinctName(student: Student, students: readonly Student[], language: Language): string {
-  const { name, id, row } = student
-  const identifier = id || `${HEADINGS.row[language]} ${row}`
-  if (!name) return identifier
-  const hasNamesake = students.some((other) => other.name === name && personOf(other) !== personOf(student))
-  return hasNamesake ? `${name} (${identifier})` : name
+/** Namesakes are told apart by their identifiers if these differ, and otherwise by their rows. */
+function listDistinctNames(people: readonly Student[], language: Language): string[] {
+  const named = people.map((student) => {
+    const name = longestNameOf(student)
+    return { student, name, key: keyOfName(name) }
+  })
+  return named.map(({ student, name, key }) => {
+    const rowLabel = `${HEADINGS.row[language]} ${student.row}`
+    if (!name) return rowLabel
+    const namesakes = named.filter((other) => other.key === key && other.student !== student)
+    if (namesakes.length === 0) return name
+    const hasOwnId = student.id !== '' && namesakes.every((other) => !isSameId(other.student.id, student.id))
+    return `${name} (${hasOwnId ? student.id : rowLabel})`
+  })
+}
+
+function isSameId(first: string, second: string): boolean {
+  return first.toLowerCase() === second.toLowerCase()
+}
+
+/** A row without a name has its identifier instead, which is only used if no row has one. */
+function longestNameOf(student: Student): string {
+  const names = rowsOf(student).flatMap(({ name, id }) => (name === id ? [] : [name]))
+  return names.toSorted((a, b) => b.length - a.length)[0] || student.name
 }
 
 function toCsv(rows: readonly (readonly (string | number | null)[])[], language: Language): string {

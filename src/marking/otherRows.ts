@@ -2,11 +2,11 @@
 // challenge.
 //
 // Invariant: an item has the same mark in all the rows of a person, and no row ever gains a mark from another person's.
-// The mark is empty if the person's attempts disagree, or if a lookalike has another one.
+// The mark is empty if the person's attempts disagree, or if a lookalike has attempted it and has another one.
 import { trustedMarkOf } from './doubts.ts'
 import * as texts from './doubtTexts.ts'
 import { itemsOf } from './linkResult.ts'
-import { areLookalikes, type Person } from './people.ts'
+import { isLookalike, type Person } from './people.ts'
 import type { Doubt } from './reading/submission.ts'
 import { hasAttempt, type Student } from './student.ts'
 
@@ -23,18 +23,30 @@ export function reconcile(
 ): readonly Student[] {
   if (students.length === 1) return students
   const items = assigned ?? [...new Set(students.flatMap(({ links }) => links.flatMap(itemsOf)))]
+  const studentsByRow = new Map(students.map((student) => [student.row, student]))
   const judged = people.map((person) => {
-    const rows = students.filter(({ row }) => person.some((identity) => identity.row === row))
-    return { person, rows, verdicts: new Map(items.map((item) => [item, judgeRows(rows, item)])) }
+    const rows = person.flatMap(({ row }) => studentsByRow.get(row) ?? [])
+    const verdicts = items.map((item): [string, Verdict] => [item, judgeRows(rows, item)])
+    const attempted = verdicts.filter(([item]) => rows.some((row) => hasAttempt(row, item)))
+    return { person, rows, verdicts, attemptedMarks: new Map(attempted.map(([item, { mark }]) => [item, mark])) }
   })
+  const candidates = judged
+    .flatMap(({ person, rows, verdicts, attemptedMarks }) =>
+      person.flatMap((identity) => {
+        const row = studentsByRow.get(identity.row)
+        return row ? [{ person, identity, attemptedMarks, student: applyVerdicts(row, rows, verdicts) }] : []
+      }),
+    )
+    .sort((a, b) => a.identity.row - b.identity.row)
   return judged.flatMap(({ person, rows, verdicts }) => {
-    const lookalikes = judged.filter((other) => other.person !== person && areLookalikes(person, other.person))
-    const compared = [...verdicts].map(([item, verdict]): [string, Verdict] => {
-      const differing = lookalikes.filter((other) => (other.verdicts.get(item)?.mark ?? verdict.mark) !== verdict.mark)
+    const lookalikes = candidates.filter((other) => other.person !== person && isLookalike(person, other.identity))
+    const compared = verdicts.map(([item, verdict]): [string, Verdict] => {
+      const differing = lookalikes.filter((other) => (other.attemptedMarks.get(item) ?? verdict.mark) !== verdict.mark)
       if (verdict.mark === null || differing.length === 0) return [item, verdict]
-      return [item, { mark: null, rows: differing.flatMap((other) => other.rows), explain: texts.lookalikeDiffers }]
+      return [item, { mark: null, rows: differing.map(({ student }) => student), explain: texts.lookalikeDiffers }]
     })
-    return rows.map((student) => applyVerdicts(student, rows, compared))
+    const remark = lookalikes.length > 0 && { lookalikes: lookalikes.map(({ student }) => student) }
+    return rows.map((student) => ({ ...applyVerdicts(student, rows, compared), ...remark }))
   })
 }
 

@@ -1,12 +1,11 @@
 // Turns a student's marks into points, with the teacher's own decisions on top.
-import { findOutdated, NO_ADJUSTMENT } from './adjustment.ts'
 import { describeDoubts, trustedMarkOf } from './doubts.ts'
 import { COMMENT } from './hashAnswer.ts'
 import { isJudged } from './linkResult.ts'
 import { isMissing } from './missing.ts'
 import { EXPLANATION, type Points, parsePoints, totalPoints } from './points.ts'
 import type { Student } from './student.ts'
-import type { StudentAdjustment } from './studentAdjustment.ts'
+import { adjustmentOf, type StudentAdjustment } from './studentAdjustment.ts'
 
 /** The points for a challenge, an exercise or the explanation. */
 export interface PartScore {
@@ -44,15 +43,15 @@ export function scoreOf(
   student: Student,
   points: Points,
   missingAsZero: boolean,
-  adjustment: StudentAdjustment = NO_ADJUSTMENT,
+  adjustment: StudentAdjustment = adjustmentOf(student, {}),
 ): Score {
   const isEmpty =
     !student.sameStudent &&
     student.links.every((link) => link.link === null && isJudged(link)) &&
     describeDoubts(student, []).length === 0
-  const outdated = findOutdated(adjustment, student)
+  const { outdated } = adjustment
   const parts = [...points].map(([id, maximum]): PartScore => {
-    const hasConflict = adjustment.conflicts?.[id] !== undefined
+    const hasConflict = adjustment.conflicts[id] !== undefined
     const lacksAnswer = maximum > 0 && !hasConflict && (id === EXPLANATION ? isEmpty : isMissing(student, id))
     const foundMark = id === EXPLANATION ? (isEmpty ? 0 : null) : trustedMarkOf(student, id)
     const mark = hasConflict || (lacksAnswer && !missingAsZero) ? null : foundMark

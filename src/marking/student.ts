@@ -1,6 +1,7 @@
 // One marked row of a class.
 import { isAttempt, itemsOf, type LinkResult } from './linkResult.ts'
 import type { Submission } from './reading/submission.ts'
+import { type Advice, mayBeSameStudent, sameStudentIn } from './texts.ts'
 
 export interface Student extends Omit<Submission, 'links' | 'hashes' | 'hasAddress' | 'identifiers'> {
   readonly solved: readonly string[]
@@ -8,6 +9,8 @@ export interface Student extends Omit<Submission, 'links' | 'hashes' | 'hasAddre
   readonly links: readonly LinkResult[]
   /** Set if the student has several rows: all of them, each as it is on its own, and the marks that count in each. */
   readonly sameStudent?: { readonly rows: readonly Student[]; readonly marks: Readonly<Record<string, number>> }
+  /** Set if other rows may be this student's, but were not joined. */
+  readonly lookalikes?: readonly Student[]
 }
 
 /** Returns a student's mark from 0 to 1. A challenge is solved or not, and an exercise earns the mark of the best program. */
@@ -32,9 +35,17 @@ export function isFirstRow(student: Student): boolean {
   return rowsOf(student)[0]?.row === student.row
 }
 
-/** Someone who submitted twice is one person. A row with neither a name nor an id counts as a separate one. */
-export function personOf({ row, name, id, sameStudent }: Student): string | number {
-  return sameStudent?.rows[0]?.row ?? (name + id || row)
+/** Someone who submitted twice is one person. Unless the teacher chose the identifier, so are namesakes with the same id. */
+export function personOf({ row, name, id, chosenIds, sameStudent }: Student): string | number {
+  return sameStudent?.rows[0]?.row ?? ((!chosenIds && name + id) || row)
+}
+
+/** Returns the remarks on the other rows that are, or may be, this student's. */
+export function describeOtherRows({ sameStudent, lookalikes }: Student): Advice[] {
+  return [
+    ...(sameStudent ? [sameStudentIn(sameStudent.rows)] : []),
+    ...(lookalikes ? [mayBeSameStudent(lookalikes)] : []),
+  ]
 }
 
 /** The file in which Moodle's archive keeps what the student typed. */

@@ -8,7 +8,7 @@ import { pluralize } from '../text/pluralize.ts'
 
 /** A message that may end by advising the teacher to make a choice. The page and the command line each offer it in their own way. */
 export interface Advice extends LocalizedText {
-  readonly choice?: 'name' | 'link' | 'sheet' | 'no-attachments' | 'replace-grades'
+  readonly choice?: 'name' | 'link' | 'id' | 'sheet' | 'no-attachments' | 'replace-grades'
 }
 
 /** The values of the CSV’s Status column. Spreadsheets and scripts read them, so they must not change. */
@@ -214,7 +214,7 @@ export function titleRowsSkipped(headingRow: number): LocalizedText {
   }
 }
 
-export function noSuchColumns(headings: readonly string[], choice: 'name' | 'link'): Advice {
+export function noSuchColumns(headings: readonly string[], choice: 'name' | 'link' | 'id'): Advice {
   const quotedHeadings = headings.map(quote)
   return {
     en: `No heading row contains ${quotedHeadings.map(({ en }) => en).join(' and ')}. Check the file, and choose the column again.`,
@@ -251,6 +251,10 @@ export function listColumns(columns: readonly ColumnLabel[]): LocalizedText {
 export const COLUMN_ROLES = {
   names: { en: 'Name columns:', fr: 'Colonnes des noms :' },
   id: { en: 'Identifier column:', fr: 'Colonne des identifiants :' },
+  chosenIds: {
+    en: 'Identifier (the same value means the same student):',
+    fr: 'Identifiant (même valeur, même étudiant) :',
+  },
   links: { en: 'Link columns:', fr: 'Colonnes des liens :' },
   hashes: { en: 'Trace hash columns:', fr: 'Colonnes des empreintes :' },
   explanations: { en: 'Explanation columns:', fr: 'Colonnes des explications :' },
@@ -275,14 +279,14 @@ export const readAsFoldersWithWorksheet: LocalizedText = {
 /** The maximum number of entries that a warning lists. A longer list would hide the advice that follows it. */
 const MAX_LISTED = 10
 
-function listFirst(entries: readonly (string | number)[]): string {
-  return entries.slice(0, MAX_LISTED).join(', ') + (entries.length > MAX_LISTED ? ', …' : '')
+export function listFirst(entries: readonly (string | number)[], limit = MAX_LISTED): string {
+  return entries.slice(0, limit).join(', ') + (entries.length > limit ? ', …' : '')
 }
 
-export function listRows(rows: readonly number[]): LocalizedText {
+export function listRows(rows: readonly number[], limit?: number): LocalizedText {
   return {
-    en: `${pluralize('en', rows.length, 'row', 'rows')} ${listFirst(rows)}`,
-    fr: `${pluralize('fr', rows.length, 'ligne', 'lignes')} ${listFirst(rows)}`,
+    en: `${pluralize('en', rows.length, 'row', 'rows')} ${listFirst(rows, limit)}`,
+    fr: `${pluralize('fr', rows.length, 'ligne', 'lignes')} ${listFirst(rows, limit)}`,
   }
 }
 
@@ -292,6 +296,29 @@ export function sameStudentIn(rows: readonly { readonly row: number }[]): Locali
     en: `The same student is in ${en}, which are marked together.`,
     fr: `Le même étudiant figure aux ${fr}, qui sont notées ensemble.`,
   }
+}
+
+const MAX_LOOKALIKES_LISTED = 5
+
+export function mayBeSameStudent(rows: readonly { readonly row: number }[]): Advice {
+  const firstRows = rows.slice(0, MAX_LOOKALIKES_LISTED + 1).map(({ row }) => row)
+  const { en, fr } = listRows(firstRows, MAX_LOOKALIKES_LISTED)
+  return {
+    en: `The same name or identifier appears elsewhere (${en}). If they are different students, enter each one’s points where a mark is empty. If they are one student, choose the identifier.`,
+    fr: `Le même nom ou identifiant figure ailleurs (${fr}). S’il s’agit d’étudiants différents, saisissez les points de chacun là où la note est vide. S’il s’agit du même étudiant, choisissez l’identifiant.`,
+    choice: 'id',
+  }
+}
+
+export const listHasOnlyNames: Advice = {
+  en: 'This file is a list without columns, so its identifier can only be “name”. Choose the identifier again.',
+  fr: 'Ce fichier est une liste sans colonnes : son identifiant ne peut être que « nom ». Choisissez de nouveau l’identifiant.',
+  choice: 'id',
+}
+
+export const alreadyIdentified: LocalizedText = {
+  en: 'No identifier can be chosen, since Moodle’s worksheet and a folder of submissions already tell their students apart.',
+  fr: 'Aucun identifiant ne peut être choisi, car le formulaire de Moodle et un dossier de travaux distinguent déjà leurs étudiants.',
 }
 
 export function unnamedLinks(lines: readonly number[]): LocalizedText {
@@ -462,7 +489,7 @@ export const otherWorksheet: LocalizedText = {
 export function submittedSince(names: readonly string[]): LocalizedText {
   return {
     en: `The date of submission has changed for ${listFirst(names)}, so the open archive is out of date. Download the archive again, and choose both files together.`,
-    fr: `La date de remise a changé pour ${listFirst(names)} : l’archive ouverte n’est plus à jour. Téléchargez de nouveau l’archive, puis choisissez les deux fichiers ensemble.`,
+    fr: `La date de remise a changé pour ${listFirst(names)} : l’archive ouverte n’est plus à jour. Téléchargez de nouveau l’archive, puis choisissez les deux fichiers ensemble.`,
   }
 }
 

@@ -5,8 +5,10 @@ import { expect, test } from 'vitest'
 import { BUILT_INS } from '../../src/app/learn/course/builtIns.ts'
 import { isPartDone, partKey } from '../../src/app/learn/course/planProgress.ts'
 import { createGraderPool } from '../../src/cli/threads/graders.ts'
+import { applyConversions, findConversions } from '../../src/marking/formerHashes.ts'
 import { readMarkingFile } from '../../src/marking/markingFile.ts'
 import { markClass } from '../../src/marking/marks.ts'
+import type { FileChoice } from '../../src/marking/reading/classFile.ts'
 import { readClass } from '../../src/marking/reading/classSource.ts'
 import { scoreOf } from '../../src/marking/score.ts'
 import { adjustmentOf } from '../../src/marking/studentAdjustment.ts'
@@ -90,20 +92,30 @@ test('a saved marking keeps the grade that the teacher chose to replace', () => 
   })
 })
 
-/** Marks again the class of a saved marking, whose only challenge is worth `worth` points. */
-async function reopenMarking(name: string, worth: number) {
-  const { source, choice, assigned, missingAsZero, adjustments } = readMarkingFile(read(name))
-  const { sheet, submissions } = await readClass(source, choice, assigned)
-  const { students } = await markClass(submissions, {
-    assigned,
-    startWorkers: () => ({ run: verifyLink, close: () => {} }),
-    startGraders: () => createGraderPool(),
-  })
+/** Marks again the class of a saved marking, whose challenge is worth `worth` points. The teacher then chooses `ids`. */
+async function reopenMarking(name: string, worth: number, ids: readonly string[] = []) {
+  const { source, choice, assigned, missingAsZero, adjustments: saved } = readMarkingFile(read(name))
+
+  async function mark(fileChoice: FileChoice) {
+    const { sheet, submissions } = await readClass(source, fileChoice, assigned)
+    const { students } = await markClass(submissions, {
+      assigned,
+      startWorkers: () => ({ run: verifyLink, close: () => {} }),
+      startGraders: () => createGraderPool(),
+    })
+    return { sheet, students }
+  }
+
+  const opened = await mark(choice)
+  const conversions = await Promise.all(opened.students.map((student) => findConversions(student, saved)))
+  const adjustments = applyConversions(saved, new Map(conversions.flat()))
+  const { sheet, students } = ids.length > 0 ? await mark({ ...choice, ids }) : opened
   const item = 'leader-election/two-leaders'
+  const points = new Map((assigned ?? [item]).map((id) => [id, worth]))
   const rows = students.map((student) => {
     const adjustment = adjustmentOf(student, adjustments)
-    const { earned, comment, isOutdated } = scoreOf(student, new Map([[item, worth]]), missingAsZero, adjustment)
-    return { earned, comment, isOutdated, conflict: adjustment.conflicts?.[item]?.map(({ points }) => points) }
+    const { earned, comment, isOutdated } = scoreOf(student, points, missingAsZero, adjustment)
+    return { earned, comment, isOutdated, conflict: adjustment.conflicts[item]?.entries.map((entry) => entry.points) }
   })
   return { sheet, rows }
 }
@@ -135,6 +147,30 @@ test('a marking of 1.10.0 keeps the entries of a student with two rows, and a mi
     ...[adjusted, adjusted],
     { earned: null, comment: '', isOutdated: false },
   ])
+})
+
+test.each(['marking-rows.json', 'marking-missing.json'])(
+  'choosing an identifier outdates nothing in %s',
+  async (name) => {
+    const listOutdated = async (ids: readonly string[]) =>
+      (await reopenMarking(name, 4, ids)).rows.map(({ isOutdated }) => isOutdated)
+    // The links tell apart the rows that their addresses had joined.
+    for (const ids of [['Name'], ['Link']]) expect(await listOutdated(ids)).toEqual(await listOutdated([]))
+  },
+)
+
+test('a marking of 1.10.0 keeps its entries for a design, a link without an engine, and each kind of unread work', async () => {
+  const adjusted = { earned: 0.75, comment: 'Seen.', isOutdated: false }
+  expect((await reopenMarking('marking-unread.json', 1)).rows).toEqual(Array(8).fill(adjusted))
+})
+
+test.each([
+  ['marking.json', 1.5],
+  ['marking-unlisted.json', 1.5],
+])('%s, of version 2, keeps its entries', async (name, earned) => {
+  const { rows } = await reopenMarking(name, 3)
+  expect(rows[1]).toMatchObject({ earned })
+  expect(rows.filter(({ isOutdated }) => isOutdated)).toEqual([])
 })
 
 test.each(['progress.json', 'progress-practice.json'])('%s keeps every record', (name) => {

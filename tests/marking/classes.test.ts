@@ -1,12 +1,18 @@
 // Marks random classes whose marks are known, in each form in which a teacher receives one.
 // @module-tag long
+import { csvParseRows } from 'd3-dsv'
 import * as fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { createGraderPool } from '../../src/cli/threads/graders.ts'
+import { type Adjustments, enter } from '../../src/marking/adjustment.ts'
 import type { LinkResult } from '../../src/marking/linkResult.ts'
 import { markClass } from '../../src/marking/marks.ts'
+import { namesAndMarksAsCsv } from '../../src/marking/marksAsCsv.ts'
 import { countedMarkOf } from '../../src/marking/missing.ts'
 import { readClass, toClassSource } from '../../src/marking/reading/classSource.ts'
+import { scoreOf } from '../../src/marking/score.ts'
+import type { Student } from '../../src/marking/student.ts'
+import { adjustmentOf, changeAdjustment } from '../../src/marking/studentAdjustment.ts'
 import { type LinkJob, verifyLink } from '../../src/marking/verifyLink.ts'
 import type { Grade } from '../../src/runs/grading/gradeResult.ts'
 import { sampleSize } from '../tools/level.ts'
@@ -18,6 +24,7 @@ import {
   tidyClass,
   withHiddenAnswers,
   withMuddledIdentities,
+  withOneIdentifier,
   withSeveralRows,
 } from './randomClass.ts'
 
@@ -38,17 +45,23 @@ function verifyOnce(job: LinkJob): Promise<LinkResult> {
   return result
 }
 
-/** Returns the marks of each row, by default and once missing answers count as 0. */
-async function mark(drawn: Class, format: Format): Promise<{ byDefault: Table; withTick: Table }> {
+async function markRows(drawn: Class, format: Format, ids: readonly string[] = []): Promise<readonly Student[]> {
   const assigned = drawn.items.map(({ id }) => id)
   const inputs = Object.entries(FORMATS[format](drawn)).map(([name, content]) => toInputFile(name, content))
-  const { submissions } = await readClass(await toClassSource(inputs), {}, assigned)
+  const { submissions } = await readClass(await toClassSource(inputs), { ids }, assigned)
   const { students } = await markClass(submissions, {
     assigned,
     knownGrades,
     startWorkers: () => ({ run: verifyOnce, close: () => {} }),
     startGraders: () => ({ ...graders, close: () => {} }),
   })
+  return students
+}
+
+/** Returns the marks of each row, by default and once missing answers count as 0. */
+async function mark(drawn: Class, format: Format): Promise<{ byDefault: Table; withTick: Table }> {
+  const assigned = drawn.items.map(({ id }) => id)
+  const students = await markRows(drawn, format)
   // Folders are read in the order of their names.
   const position = (name: string) => drawn.rows.findIndex((row) => row.name === name)
   const ordered = format === 'a folder' ? students.toSorted((a, b) => position(a.name) - position(b.name)) : students
@@ -101,6 +114,54 @@ describe.each(Object.keys(FORMATS) as Format[])('in %s', (format) => {
         marks.map((value, item) => (byDefault[row]?.[item] === null ? null : value)),
       )
       expect(byDefault).toEqual(rightOrEmpty)
+    })
+    await fc.assert(property, runs)
+  })
+})
+
+describe.each(['a form’s table', 'a form’s workbook'] as const)('with a chosen identifier, in %s', (format) => {
+  const identifiedClass = tidyClass.chain(withSeveralRows).chain(withOneIdentifier)
+  const entry = fc.record({
+    row: fc.nat(),
+    item: fc.nat(),
+    typed: fc.constantFrom('0', '1', '2', ''),
+    isBeforeChoice: fc.boolean(),
+  })
+
+  test('each student gets the marks of their own attempts', async () => {
+    const property = fc.property(identifiedClass, async ({ items, rows, identifier }) => {
+      const drawn = { items, rows: rows.map((row) => ({ ...row, remark: '' })) }
+      const expected = rows.map(({ student }) =>
+        items.map((item) => {
+          const entries = rows.filter((row) => row.student === student).flatMap((row) => row.entries)
+          const marks = new Set(entries.flatMap((entry) => (entry.item === item ? (entry.answer?.mark ?? []) : [])))
+          return marks.size > 1 ? null : ([...marks][0] ?? 0)
+        }),
+      )
+      const students = await markRows(drawn, format, [identifier])
+      expect(students.map((student) => items.map(({ id }) => countedMarkOf(student, id, true)))).toEqual(expected)
+    })
+    await fc.assert(property, runs)
+  })
+
+  test('each student has one line and one total, whatever the teacher entered before or after', async () => {
+    const untidy = identifiedClass.chain((drawn) => withHiddenAnswers(drawn).map((hidden) => ({ ...drawn, ...hidden })))
+    const property = fc.property(untidy, fc.array(entry), fc.boolean(), async (drawn, entries, missingAsZero) => {
+      const [before, students] = [await markRows(drawn, format), await markRows(drawn, format, [drawn.identifier])]
+      const points = new Map(drawn.items.map(({ id }) => [id, 2]))
+      let adjustments: Adjustments = {}
+      for (const { row, item, typed, isBeforeChoice } of entries) {
+        const student = (isBeforeChoice ? before : students)[row % students.length] as Student
+        const entered = { points: { [drawn.items[item % points.size]?.id ?? '']: typed } }
+        adjustments = changeAdjustment(student, adjustments, (former, own) => enter(former, entered, own, points))
+      }
+
+      const scores = students.map((row) => scoreOf(row, points, missingAsZero, adjustmentOf(row, adjustments)))
+      const totals = new Map(drawn.rows.map(({ student }, index) => [student, scores[index]?.earned]))
+      expect(scores.map(({ earned }) => earned)).toEqual(drawn.rows.map(({ student }) => totals.get(student)))
+      expect(scores.filter(({ isOutdated }) => isOutdated)).toEqual([])
+      const [, ...lines] = csvParseRows(namesAndMarksAsCsv(students, 'en', { points, missingAsZero, adjustments }))
+      expect(lines.map(([, total]) => total)).toEqual([...totals.values()].map((total) => String(total ?? '')))
     })
     await fc.assert(property, runs)
   })

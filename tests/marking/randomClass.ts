@@ -168,6 +168,46 @@ export function withMuddledIdentities({ items, rows }: Class): fc.Arbitrary<Clas
   return fc.tuple(...rows.map(muddle)).map((muddled) => ({ items, rows: muddled }))
 }
 
+/** A class whose rows, in any order, only one column can tell apart. */
+export interface IdentifiedClass extends Class {
+  /** The heading of that column. */
+  readonly identifier: string
+}
+
+/** Muddles all the identities but one, which stays recognisable, and has some students send the same item twice. */
+export function withOneIdentifier(drawn: Class): fc.Arbitrary<IdentifiedClass> {
+  const identifiers: Readonly<Record<string, (row: Row, isRespelt: boolean) => Partial<Row>>> = {
+    Name: ({ name }, isRespelt) => ({ name: isRespelt ? name.normalize('NFD').replace(/\p{M}/gu, '') : name }),
+    Email: ({ email }, isRespelt) => ({ email: isRespelt ? ` ${email.toUpperCase()}` : email }),
+    'Student number': ({ number }, isRespelt) => ({ number: isRespelt ? number.replace('0', '0 ') : number }),
+  }
+  const sentAgain = (row: Row) =>
+    fc.tuple(...drawn.items.map(entryFor)).map((entries) => ({ ...row, name: row.name.toLowerCase(), entries }))
+  return fc
+    .subarray([...drawn.rows], { maxLength: 2 })
+    .chain((again) => fc.tuple(...again.map(sentAgain)))
+    .map((again) => [...drawn.rows, ...again])
+    .chain((rows) => fc.shuffledSubarray(rows, { minLength: rows.length }))
+    .chain((rows) =>
+      fc
+        .tuple(
+          withMuddledIdentities({ ...drawn, rows }),
+          fc.constantFrom(...Object.entries(identifiers)),
+          fc.tuple(...rows.map(() => fc.boolean())),
+        )
+        .map(([muddled, [identifier, keep], areRespelt]) => ({
+          ...drawn,
+          identifier,
+          rows: rows.map((row, index) => {
+            const { name = '', ...others } = muddled.rows[index] ?? {}
+            // A nickname stays close to the name, since a value that three unrelated names share identifies nobody.
+            const nickname = name === row.name ? name : (row.name.split(' ')[0] ?? '')
+            return { ...row, ...others, name: nickname, ...keep(row, areRespelt[index] === true) }
+          }),
+        })),
+    )
+}
+
 /** Hides about half of the answers. */
 export function withHiddenAnswers({ items, rows }: Class): fc.Arbitrary<Class> {
   const hiding = fc.record({

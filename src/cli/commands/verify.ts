@@ -16,7 +16,7 @@ import { readClass, toClassSource } from '../../marking/reading/classSource.ts'
 import type { Columns } from '../../marking/reading/columns.ts'
 import { findWorksheet, type Worksheet } from '../../marking/reading/worksheet.ts'
 import { scoreOf } from '../../marking/score.ts'
-import type { Student } from '../../marking/student.ts'
+import { describeOtherRows, type Student } from '../../marking/student.ts'
 import { asWarning, noFeedbackColumn, noPoints, notAWorksheet } from '../../marking/texts.ts'
 import { challengesAndTasks } from '../../pattern-api/challenge.ts'
 import { unknownPattern } from '../../patterns/loadPattern.ts'
@@ -36,13 +36,17 @@ import { reserveOutputs, writeOutput } from '../outputs.ts'
 
 type Paths = Readonly<Record<'csv' | 'marks' | 'moodle' | 'feedback', string | undefined>>
 
-interface ReportedStudent extends Omit<Student, 'keys' | 'doubts' | 'sameStudent' | 'written' | 'otherCells'> {
+type InternalField = 'keys' | 'doubts' | 'chosenIds' | 'sameStudent' | 'lookalikes' | 'written' | 'otherCells'
+
+interface ReportedStudent extends Omit<Student, InternalField> {
   /** The mark for each challenge or exercise, from 0 to 1, or null if the teacher must decide. */
   readonly marks: Readonly<Record<string, number | null>>
   /** The assigned items at which the student has no attempt, and whose mark is not doubtful. */
   readonly missing: readonly string[]
   /** Why other marks are null, apart from the links that could not be judged. */
   readonly doubts: readonly LocalizedText[]
+  /** Names the other rows that are, or may be, this student's. */
+  readonly remarks: readonly LocalizedText[]
 }
 
 /** The report that `verify --json` prints. */
@@ -64,6 +68,7 @@ export async function verify(args: readonly string[], io: Io): Promise<number> {
     exercise: 'values',
     name: 'values',
     link: 'values',
+    id: 'values',
     sheet: 'value',
     points: 'values',
     'no-attachments': 'flag',
@@ -102,6 +107,7 @@ async function verifyFile(options: Options, io: Io): Promise<void> {
   const choice = {
     names: options.values('name'),
     links: options.values('link'),
+    ids: options.values('id'),
     sheet: options.value('sheet'),
     noAttachments: options.flag('no-attachments'),
   }
@@ -170,10 +176,12 @@ function reportStudent(
   assigned: readonly string[],
   missingAsZero: boolean,
 ): ReportedStudent {
-  const { keys: _keys, sameStudent: _sameStudent, written: _written, otherCells: _otherCells, ...fields } = student
+  const { keys, chosenIds, sameStudent, lookalikes, written, otherCells, ...fields } = student
   return {
     ...fields,
+    links: student.links.map(({ source, ...link }) => link),
     doubts: describeDoubts(student, items).map(texts.withOption),
+    remarks: describeOtherRows(student).map(texts.withOption),
     marks: Object.fromEntries(items.map((item) => [item, countedMarkOf(student, item, missingAsZero)])),
     missing: assigned.filter((item) => isMissing(student, item)),
   }

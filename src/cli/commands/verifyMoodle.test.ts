@@ -182,7 +182,10 @@ test('both uploads write a zero that Moodle stores, unless it already has one', 
   const withoutFeedback = csvFormatRows([headings, ...rows.map((cells) => cells.with(-1, ''))])
   const options = '--challenge leader-election/two-leaders --replace-grades'
   const { written } = await fill(withoutFeedback, `${options} --feedback why.csv --marks marks.csv`)
-  const cellsOf = (file: string, index: number) => csvParseRows(written[file] ?? '', (cells) => cells[index]).slice(1)
+  const cellsOf = (file: string, index: number) =>
+    csvParseRows(written[file] ?? '')
+      .map((cells) => cells[index])
+      .slice(1)
   for (const file of ['out.csv', 'why.csv']) expect(cellsOf(file, GRADE)).toEqual(['0.00001', '0.00001', '', ''])
   expect(cellsOf('marks.csv', 1)).toEqual(['0', '0', '0', '0'])
 

@@ -37,23 +37,24 @@ test.each([
   ['with different marks', [`Ann; a@x.test; ${FIRST} ${SECOND}`, `Ann; a@x.test; ${FAILED}`], '?1 ?1'],
   ['with a truncated link', [`Ann; a@x.test; ${SECOND}`, `Ann; a@x.test; ${TRUNCATED}`], '?1 ?1'],
   ['by namesakes', [`Ann; a@x.test; ${FIRST}`, `Ann; b@x.test; ${FAILED}`], '10 00'],
-  ['by namesakes without an identifier', [`Ann; ; ${FIRST} ${SECOND}`, `ANN; ; ${SECOND}`], '?1 ?1'],
+  ['by namesakes without an identifier', [`Ann; ; ${FIRST} ${SECOND}`, `ANN; ; ${SECOND}`], '11 ?1'],
   [
     'with and without an identifier',
     [`Ann; a@x.test; ${FIRST}`, `Ann; ; ${FAILED}`, `Bob; b@x.test; ${FAILED}`],
     '?0 ?0 00',
   ],
-  ['by two students with one identifier', [`Ann; none; ${FIRST}`, `Bob; none; ${SECOND}`], '?? ??'],
-  ['by two students with one identifier and one surname', [`Ann Lee; n/a; ${FIRST}`, 'Bob Lee; n/a; '], '?0 ?0'],
-  ['by two groups with one identifier', [`Group 1; 1; ${FIRST}`, 'Group 12; 1; '], '?0 ?0'],
+  ['by two students with one identifier', [`Ann; none; ${FIRST}`, `Bob; none; ${SECOND}`], '1? ?1'],
+  ['by two students with one identifier and one surname', [`Ann Lee; n/a; ${FIRST}`, 'Bob Lee; n/a; '], '10 ?0'],
+  ['by two groups with one identifier', [`Group 1; 1; ${FIRST}`, 'Group 12; 1; '], '10 ?0'],
   ['with identifiers that Excel rounded', [`Wei Wang; 2.02E+11; ${FIRST}`, 'Li Wang; 2.02E+11; '], '10 00'],
   [
     'by two students with one address and one initial',
     [`Ann Lee; lee@x.test; ${FIRST}`, 'A. Lee; lee@x.test; ', 'Ali Lee; lee@x.test; '],
-    '?0 ?0 ?0',
+    '10 ?0 ?0',
   ],
-  ['by two students whose names only overlap', [`Ann Lee; n/a; ${FIRST}`, 'Ann Lee Roy; n/a; '], '?0 ?0'],
+  ['by two students whose names only overlap', [`Ann Lee; n/a; ${FIRST}`, 'Ann Lee Roy; n/a; '], '10 ?0'],
   ['with the name in another order', [`Zoé Roy; z@x.test; ${FIRST}`, `ROY Zoe; z@x.test; ${SECOND}`], '11 11'],
+  ['with the name in another order, and no identifier', [`Zoé Roy; ; ${FIRST}`, `ROY Zoe; ; ${FAILED}`], '?0 ?0'],
   ['once without a name', [`Ann; a@x.test; ${FIRST}`, `; a@x.test; ${SECOND}`], '11 11'],
   [
     'with a tutor’s address',
@@ -72,13 +73,13 @@ test.each([
 
 test.each([
   ['tells apart two students with one tutor', [`Ann Lee; t@x.test; 1; ${FIRST}`, 'Bob Lee; t@x.test; 2; '], '10 00'],
-  ['keeps similar names from merging', [`Li Yang; t@x.test; 1; ${FIRST}`, 'Yang Li; t@x.test; 2; '], '?0 ?0'],
-  ['keeps namesakes from merging', [`Wei Wang; n/a; 1; ${FIRST}`, 'Wei Wang; n/a; 2; '], '?0 ?0'],
+  ['keeps similar names from merging', [`Li Yang; t@x.test; 1; ${FIRST}`, 'Yang Li; t@x.test; 2; '], '10 ?0'],
+  ['keeps namesakes from merging', [`Wei Wang; n/a; 1; ${FIRST}`, 'Wei Wang; n/a; 2; '], '10 ?0'],
   ['tells apart namesakes with no address', [`Wei Wang; ; 1; ${FIRST}`, `Wei Wang; ; 2; ${FAILED}`], '10 00'],
   ['tells apart namesakes with two addresses', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; b@x.test; 2; ${FAILED}`], '10 00'],
-  ['gives away a second address', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; b@x.test; 1; ${SECOND}`], '?? ??'],
+  ['gives away a second address', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; b@x.test; 1; ${SECOND}`], '1? ?1'],
   ['is enough without an address', [`Gil Orr; g@x.test; 1; ${FIRST}`, `Orr Gil; ; 1; ${SECOND}`], '11 11'],
-  ['does not merge two names', [`Gil Orr; g@x.test; 1; ${FIRST}`, `Hal Poe; ; 1; ${SECOND}`], '?? ??'],
+  ['does not merge two names', [`Gil Orr; g@x.test; 1; ${FIRST}`, `Hal Poe; ; 1; ${SECOND}`], '1? ?1'],
   ['gives nobody the work of a row without a name', ['Ann Lee; ; n/a; ', `; b@x.test; n/a; ${FIRST}`], '00 10'],
   ['may be given only once', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; a@x.test; ; ${SECOND}`], '11 11'],
 ])('a student number %s', async (_, rows, marks) => {
@@ -90,7 +91,7 @@ test.each([
   [
     'gives nobody the work of a similar name',
     [`Wang Li; ; t@x.test; ${FIRST}`, 'Li Wang; li@x.test; t@x.test; '],
-    '?0 ?0',
+    '10 ?0',
   ],
   [
     'does not affect two students with the same tutor',
@@ -102,7 +103,7 @@ test.each([
     [`Ann; ; none; ${FIRST}`, `Bob; b@x.test; none; ${FAILED}`],
     '10 00',
   ],
-  ['gives away a second address', [`Ann; a@x.test; c@x.test; ${FIRST}`, `Ann; b@x.test; c@x.test; ${SECOND}`], '?? ??'],
+  ['gives away a second address', [`Ann; a@x.test; c@x.test; ${FIRST}`, `Ann; b@x.test; c@x.test; ${SECOND}`], '1? ?1'],
   [
     'identifies a student if the first is a tutor’s',
     [
@@ -119,9 +120,9 @@ test.each([
 })
 
 test.each([
-  ['Start time', '11 11 ?? ??'],
-  ['Heure de début', '11 11 ?? ??'],
-  ['Group', '?? ?? 10 01'],
+  ['Start time', '11 11 1? ?1'],
+  ['Heure de début', '11 11 1? ?1'],
+  ['Group', '1? ?1 10 01'],
 ])('an ID before “%s” gives the marks %s: only Microsoft Forms numbers its responses', async (heading, marks) => {
   const file = csvFormatRows([
     ['ID', heading, 'Email', 'Name', 'Link'],
@@ -145,7 +146,7 @@ test('rows that disagree name each other, and have no total', async () => {
   const file = form(`Ann; a@x.test; ${FIRST}`, `Bob; b@x.test; ${FIRST}`, `Ann; a@x.test; ${FAILED}`)
   const { out, written } = await runCommand(`verify in ${ASSIGNMENT} --missing-as-zero --marks m.csv`, { in: file })
   expect(out).toMatch(/2 +Ann +to check .*different marks: see row 4\..*4 +Ann +to check .*see row 2\./s)
-  expect(written['m.csv']).toContain('\r\nAnn,\r\nBob,1\r\nAnn,\r\n')
+  expect(written['m.csv']).toMatch(/\r\nAnn,\r\nBob,1\r\n$/)
 })
 
 test('two of Moodle’s participants are two students, even with one name and one address', async () => {

@@ -7,15 +7,8 @@ import { type LinkResult, statusLabel } from '../../marking/linkResult.ts'
 import type { Marks } from '../../marking/marks.ts'
 import { isMissing, listOtherWork } from '../../marking/missing.ts'
 import type { Submissions } from '../../marking/reading/submission.ts'
-import { isFirstRow, type Student } from '../../marking/student.ts'
-import {
-  classSummary,
-  HEADINGS,
-  missingAnswers,
-  noOtherWork,
-  notJudgedCount,
-  sameStudentIn,
-} from '../../marking/texts.ts'
+import { describeOtherRows, isFirstRow, type Student } from '../../marking/student.ts'
+import { classSummary, HEADINGS, missingAnswers, noOtherWork, notJudgedCount } from '../../marking/texts.ts'
 import { formatTable } from '../formatTable.ts'
 import { type Io, toSafeLine } from '../io.ts'
 import * as texts from './texts.ts'
@@ -40,7 +33,7 @@ export function formatResults(students: readonly Student[], items: readonly stri
         ...explainGrade(link.grade).map((line) => ['', line[language]]),
       ]),
       ...(submissionStatus === '' ? [] : [[texts.STATUS[language], submissionStatus]]),
-      ...(student.sameStudent ? [['', sameStudentIn(student.sameStudent.rows)[language]]] : []),
+      ...describeOtherRows(student).map((remark) => ['', texts.withOption(remark)[language]]),
       ...doubts.map((why) => [texts.TO_CHECK[language], texts.withOption(why)[language]]),
     ].map((cells) => [row, shortName(name), ...cells])
   })

@@ -1,4 +1,5 @@
 // The messages of `verify` that only the command line shows, in English and French.
+import type { Round } from '../../marking/gradeAll.ts'
 import type { Advice } from '../../marking/texts.ts'
 import { quote } from '../../sim/interventions/syntax/errorTexts.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
@@ -36,6 +37,14 @@ export const feedbackAvailable: LocalizedText = {
 export const secondAttempts: LocalizedText = {
   en: 'Some checks took too long, perhaps because the computer is busy. Each of those programs now gets a second attempt on its own.',
   fr: 'Certaines vérifications ont pris trop de temps, peut-être parce que l’ordinateur est surchargé. Chaque programme concerné est relancé seul.',
+}
+
+/** What the progress line counts in each round. */
+export const COUNTED: Readonly<Record<Round, LocalizedText>> = {
+  short: { en: 'links read', fr: 'liens lus' },
+  first: { en: 'different programs checked', fr: 'programmes distincts vérifiés' },
+  second: { en: 'slow programs checked again', fr: 'programmes lents revérifiés' },
+  long: { en: 'longer runs replayed', fr: 'exécutions longues rejouées' },
 }
 
 export const draftsIncluded: LocalizedText = {

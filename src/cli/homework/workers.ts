@@ -3,7 +3,7 @@ import type { MarkingOptions } from '../../marking/marks.ts'
 import { type Io, printToStderr } from '../io.ts'
 import { createGraderPool } from '../threads/graders.ts'
 import { createThreadPool, MIN_JOBS_PER_THREAD } from '../threads/pool.ts'
-import { secondAttempts } from './texts.ts'
+import { COUNTED, secondAttempts } from './texts.ts'
 
 export function workersFor(io: Io): Omit<MarkingOptions, 'assigned'> {
   return {
@@ -14,6 +14,7 @@ export function workersFor(io: Io): Omit<MarkingOptions, 'assigned'> {
       if (attempt === 'second') printToStderr(io, secondAttempts)
       return createGraderPool(io.cores)
     },
-    onProgress: (done, total) => io.progress?.(done < total ? `${done}/${total}` : ''),
+    onProgress: (done, total, round) =>
+      io.progress?.(done < total ? `${done} / ${total} ${COUNTED[round][io.language]}` : ''),
   }
 }

@@ -55,9 +55,12 @@ export async function readClass(
   choice: FileChoice = {},
   assigned: readonly string[] | null = null,
 ): Promise<ClassFile> {
+  const hasChosenId = Boolean(choice.ids?.length)
+  if (folder && hasChosenId) throw new InputError(texts.alreadyIdentified)
   const file = table && (await readClassFile(table, choice))
   if (file?.sheetRequired) return file
   const worksheet = file?.table && isWorksheet(file.table.columns) ? file.table : null
+  if (worksheet && hasChosenId) throw new InputError(texts.alreadyIdentified)
   if (file && !folder) {
     if (!worksheet || choice.noAttachments) return file
     const submissions = file.submissions.map((submission) => doubtAttachments(submission, worksheet))

@@ -19,6 +19,8 @@ export interface Columns {
   readonly id: Column | null
   /** The other columns that identify a student, such as Moodle’s participant number. */
   readonly otherIds: readonly Column[]
+  /** The columns that the teacher chose as the identifier. */
+  readonly chosenIds: readonly Column[]
   /** The columns whose links count. */
   readonly links: readonly Column[]
   readonly hashes: readonly Column[]
@@ -32,6 +34,8 @@ export interface Columns {
 export interface ColumnChoice {
   readonly names?: readonly string[]
   readonly links?: readonly string[]
+  /** They only say which rows are one student's, and change nothing else in how the table is read. */
+  readonly ids?: readonly string[]
 }
 
 interface ColumnData extends Column {
@@ -71,7 +75,7 @@ export interface ChosenColumns {
 export function chooseColumns(headingRow: Row, rows: readonly Row[], choice: ColumnChoice): ChosenColumns {
   const width = rows.reduce((widest, row) => Math.max(widest, row.length), headingRow.length)
   const allColumns = Array.from({ length: width }, (_, index) => readColumn(index, headingRow[index] ?? '', rows))
-  const resolveColumns = (option: 'name' | 'link', labels: readonly string[] = []) =>
+  const resolveColumns = (option: 'name' | 'link' | 'id', labels: readonly string[] = []) =>
     labels.map((label) => {
       const column = allColumns[findColumn(allColumns, label)]
       if (!column) throw new InputError(texts.noSuchColumns([label], option))
@@ -94,6 +98,7 @@ export function chooseColumns(headingRow: Row, rows: readonly Row[], choice: Col
     names: names.matches.map(toColumn),
     id: id && toColumn(id),
     otherIds: otherIds.map(toColumn),
+    chosenIds: resolveColumns('id', choice.ids).map(toColumn),
     links: links.matches.map(toColumn),
     hashes: hashes.map(toColumn),
     explanations: explanations.map(toColumn),

@@ -58,7 +58,9 @@ function joinRow(row: Submission, folder: Submission | undefined, table: ClassTa
   if (!folder) {
     const hasWritten = row.links.length > 0 || row.explanation !== ''
     if (!hasWritten && !hasSubmitted(row, table)) return row
-    return { ...row, doubts: [...row.doubts, { when: hasWritten ? 'unsolved' : 'missing', why: doubtTexts.notInZip }] }
+    const why = doubtTexts.notInZip
+    const doubt: Doubt = hasWritten ? { when: 'unsolved', why, unread: 'folder' } : { when: 'missing', why }
+    return { ...row, doubts: [...row.doubts, doubt] }
   }
   const { explanation, written, links, hashes, hasAddress, files } = folder
   const isInFolder = (link: ExtractedLink) => links.some((other) => String(other.params) === String(link.params))

@@ -12,6 +12,8 @@ export function isSameName(a: Words, b: Words): boolean {
 
 /** Whether the words of two names pair off one to one, in any order. An initial pairs with its word. */
 export function haveSameWords(a: Words, b: Words): boolean {
+  // Most names fail this quick test, and a class that shares an address has every pair of them compared.
+  if (!a.every((word) => b.some((other) => other.startsWith(word) || word.startsWith(other)))) return false
   // Longer words choose first, and take their equal if they can, so that no initial is used up needlessly.
   const words = [...a].sort((first, second) => second.length - first.length)
   const unpaired = [...b].sort((first, second) => second.length - first.length)
@@ -24,7 +26,12 @@ export function haveSameWords(a: Words, b: Words): boolean {
 }
 
 function standsFor(word: string, other: string): boolean {
-  return word === other || (/^\p{L}$/u.test(word) && other.startsWith(word))
+  return word === other || (other.startsWith(word) && /^\p{L}$/u.test(word))
+}
+
+/** Returns the same key for names that differ only in case, accents, punctuation and the order of their words. */
+export function keyOfName(name: string): string {
+  return normalize(name).split(' ').sort().join(' ')
 }
 
 /** Moodle removes these characters from a folder's name. */

@@ -28,6 +28,9 @@ const NOTHING_SUBMITTED = /^(?:no (?:submission|attempt)|pas de|aucune?|rien)\b|
 /** Moodle's string `gradedfollowupsubmit`, in its present and former English wordings, and in French. */
 const RESUBMITTED = /\b(?:resubmitted|follow up submission|travail supplementaire)\b/
 
+/** An address in an answer may lead to a better one. */
+export const UNREAD_ADDRESS: Doubt = { when: 'unsolved', why: texts.otherAddress, unread: 'address' }
+
 interface RowStatus {
   /** The row's status if it is a draft or is late, and otherwise ''. */
   readonly submissionStatus: string
@@ -105,9 +108,10 @@ export function findLostLinks(cells: Row, { links, explanations }: Columns): Dou
   const answerColumns = explanations.filter(
     ({ heading }) => !hasLink || (isAnswerHeading(heading) && !asksForExplanation(wordsOf(heading))),
   )
-  return [...links, ...answerColumns].flatMap(({ index, heading }) => {
+  return [...links, ...answerColumns].flatMap(({ index, heading }): Doubt[] => {
     const why = explainLostLink(cells[index] ?? '', wordsOf(heading))
-    return why ? [{ when: why === texts.otherAddress ? 'unsolved' : 'unattempted', why }] : []
+    if (why === texts.otherAddress) return [UNREAD_ADDRESS]
+    return why ? [{ when: 'unattempted', why }] : []
   })
 }
 

@@ -11,6 +11,7 @@ import * as texts from '../doubtTexts.ts'
 import { ANY_URL, explanationIn, explanationOf } from './explanation.ts'
 import { readHtml } from './html.ts'
 import { type FileContext, matchExercise } from './matchExercise.ts'
+import { UNREAD_ADDRESS } from './rowDoubts.ts'
 import type { StudentFile, StudentFolder } from './studentFolders.ts'
 import type { Doubt, Submission, SubmittedLink } from './submission.ts'
 import { hashesIn, MAX_LINKS_PER_CELL } from './submissions.ts'
@@ -80,12 +81,16 @@ function textOf({ bytes }: StudentFile): string | null {
   return bytes && decodeClassText(bytes).text
 }
 
+/** What could not be read may be better than what could. */
+function doubtFile(name: string, why: Doubt['why']): Doubt {
+  return { when: 'unsolved', why, unread: `file ${name}` }
+}
+
 async function readFile(file: StudentFile, context: FileContext): Promise<Content> {
   const { name } = file
   const source = textOf(file)
-  // What could not be read may be better than what could.
   const why = file.isDamaged ? texts.fileDamaged(name) : texts.fileNotRead(name)
-  const unread: Content = { doubts: [{ when: 'unsolved', why }] }
+  const unread: Content = { doubts: [doubtFile(name, why)] }
   if (source === null) return unread
   const html = /\.html?$/i.test(name) ? readHtml(source) : undefined
   if (html === null) return unread
@@ -98,7 +103,7 @@ async function readFile(file: StudentFile, context: FileContext): Promise<Conten
   const links = addresses.flatMap((address) => findLinks(address))
   const hasOtherAddress =
     addresses.some((address) => findLinks(address).length === 0) || ANY_URL.test(explanationIn(text))
-  const doubts: Doubt[] = hasOtherAddress ? [{ when: 'unsolved', why: texts.otherAddress }] : []
+  const doubts: Doubt[] = hasOtherAddress ? [UNREAD_ADDRESS] : []
   if (!PROGRAM_START.test(text)) return { text, links, doubts }
   // Code in a text counts if it passes. Otherwise the words around it, or an editor's changes, may be to blame.
   const code = html?.codeBlocks.find((block) => PROGRAM_START.test(block)) ?? text
@@ -136,14 +141,14 @@ async function readRun(text: string, name: string): Promise<Content> {
   const result = await readRunFile(text)
   if (result.ok)
     return { links: await linksTo(result.run, name), ...(result.run.program !== undefined && { isProgram: true }) }
-  return { doubts: [{ when: 'unsolved', why: texts.inFile(name, result.why) }] }
+  return { doubts: [doubtFile(name, texts.inFile(name, result.why))] }
 }
 
 async function readSourceCode(source: string, name: string, context: FileContext): Promise<Content> {
   const answer = readProgram(source)
-  if ('why' in answer) return { doubts: [{ when: 'unsolved', why: texts.inFile(name, answer.why) }] }
+  if ('why' in answer) return { doubts: [doubtFile(name, texts.inFile(name, answer.why))] }
   const { card, doubt } = matchExercise(name, context)
-  if (!card) return { doubts: [{ when: 'unsolved', why: texts.unknownExercise(name), needsAssignment: true }] }
+  if (!card) return { doubts: [{ ...doubtFile(name, texts.unknownExercise(name)), needsAssignment: true }] }
   const start = await readLink(`#/${card.pattern}?exercise=${card.id}`)
   if (!start.ok) throw new Error(start.why.en)
   return {

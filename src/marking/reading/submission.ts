@@ -19,6 +19,8 @@ export interface Doubt {
   /** Narrows the doubt to one item, or to the items of one pattern. */
   readonly only?: string
   readonly why: Advice
+  /** Names the piece of work that could not be read. Saved markings depend on it, so it must not change. */
+  readonly unread?: string
   /** Set if reading the class again with the list of assigned items may remove the doubt. */
   readonly needsAssignment?: true
 }
@@ -38,6 +40,8 @@ export interface Submission {
   readonly otherIds: readonly string[]
   /** The cell of each column that identifies students, or '' if it is blank. */
   readonly identifiers: readonly string[]
+  /** The same for the columns that the teacher chose as the identifier, if any. They then decide alone who is who. */
+  readonly chosenIds?: readonly string[]
   /** What the student wrote besides the links, as plain text. */
   readonly explanation: string
   /** The texts that the explanation was taken from. */

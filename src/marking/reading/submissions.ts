@@ -49,7 +49,9 @@ export function readSubmissions(file: string | readonly Row[], choice: ColumnCho
     throw new InputError(texts.noSuchColumns([...choice.names, ...(choice.links ?? [])], 'name'))
   if (choice.links?.length) throw new InputError(texts.noSuchColumns(choice.links, 'link'))
   requireClassSize(lines.map((line) => [line]))
-  const entries = fromLines(lines)
+  const { ids = [] } = choice
+  if (ids.some((label) => !/^(?:name|nom)$/i.test(label))) throw new InputError(texts.listHasOnlyNames)
+  const entries = fromLines(lines).map((entry) => (ids.length > 0 ? { ...entry, chosenIds: [entry.name] } : entry))
   const summaries = entries.filter(({ name, links }) => links.length === 0 && isSummary([name]))
   const submissions = doubtUnnamedLinks(entries.filter((entry) => !summaries.includes(entry)))
   const warnings = [...warnAboutUnnamed(submissions), ...warnAboutSummaries(summaries)]
@@ -116,9 +118,8 @@ function fromTable({ separator, rows, headingIndex, isGuess }: Table, choice: Co
 
 function fromCells(row: number, cells: Row, { columns, all, suspects, searched, unread }: ChosenColumns): Submission {
   const cell = (column: Column | null) => (column && cells[column.index]) ?? ''
-  const identifiers = [columns.id, ...columns.otherIds]
-    .map(cell)
-    .map((text) => (isBlank(text) ? '' : normalizeSpace(text)))
+  const identifierIn = (column: Column | null) => (isBlank(cell(column)) ? '' : normalizeSpace(cell(column)))
+  const identifiers = [columns.id, ...columns.otherIds].map(identifierIn)
   const [id = '', ...otherIds] = identifiers
   const answers = columns.links.map(cell)
   const written = [...columns.links, ...columns.explanations].sort((a, b) => a.index - b.index).map(cell)
@@ -133,6 +134,7 @@ function fromCells(row: number, cells: Row, { columns, all, suspects, searched, 
     id,
     otherIds: otherIds.filter((text) => text !== ''),
     identifiers,
+    ...(columns.chosenIds.length > 0 && { chosenIds: columns.chosenIds.map(identifierIn) }),
     explanation: explanationOf(written),
     written,
     otherCells: (participant ? [] : unread)

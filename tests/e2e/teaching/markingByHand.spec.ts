@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'
-import { csvFormatRows, csvParse } from 'd3-dsv'
+import { csvFormatRows, csvParse, csvParseRows } from 'd3-dsv'
 import { buildArchive, buildWorkbook } from '../../tools/workbook.ts'
 import { audit } from '../support/audit.ts'
 import { dropFile } from '../support/dropFile.ts'
@@ -118,14 +118,14 @@ test('an answer that was not found is no zero until the teacher says so, and a s
   await expect(page.getByRole('row', { name: /^Cy Young/ })).toContainText('see row 5')
   await expect(page.getByRole('row', { name: /^Young Cy/ })).toContainText('Row 5')
   await audit(page, 'missing answers')
-  expect(await totals()).toEqual(['1', '', '', ''])
+  expect(await totals()).toEqual(['1', '', ''])
 
   await tick(page, MISSING_AS_ZERO)
   await page.getByRole('button', { name: /^Adjust .* Young Cy/ }).click()
   await page.getByRole('textbox', { name: /two leaders.*Young Cy/ }).fill('0.5')
   await page.getByRole('textbox', { name: 'Comment' }).fill('Second try.')
   await expect(page.getByRole('row', { name: /^Cy Young/ })).toContainText(/0\.5 \/ 1.*With a comment/)
-  expect(await totals()).toEqual(['1', '0', '0.5', '0.5'])
+  expect(await totals()).toEqual(['1', '0', '0.5'])
 
   await sheet.selectOption('Late')
   await expect(page.getByRole('row', { name: /^Eve Hart/ })).toContainText('0 / 1')
@@ -134,6 +134,51 @@ test('an answer that was not found is no zero until the teacher says so, and a s
   await expect(page.getByRole('row', { name: /^Gus Poe/ })).toBeVisible()
   await tick(page, /two leaders/)
   await expect(missing.getByRole('checkbox')).not.toBeChecked()
+})
+
+test('a teacher says which rows are one student, keeps their entries, and gets one line for each', async ({ page }) => {
+  const answers = csvFormatRows([
+    ['Name', 'Link'],
+    ['Eve Hart', SOLUTION],
+    ['Chloé Roy', SOLUTION],
+    ['HART Eve', SOLUTION],
+    ['Chloe Roy', ''],
+  ])
+  const otherEve = page.getByRole('row', { name: /^HART Eve/ })
+  const identifier = page.getByRole('group', { name: /^Identifier/ }).getByRole('checkbox', { name: 'A “Name”' })
+  const totals = async () =>
+    csvParseRows(await download(page, 'Download names and marks'))
+      .slice(1)
+      .map(String)
+  await page.goto('./#/marking')
+  await choose(page, 'Choose a file', [textFile('form.csv', answers)])
+  await tick(page, /two leaders/)
+  await expect(otherEve).toContainText(/same name or identifier .*\(row 2\).*choose the identifier.*1 \/ 1/)
+  await page.getByRole('button', { name: /^Adjust .* Eve Hart/ }).click()
+  await page.getByRole('textbox', { name: /two leaders.*Eve Hart/ }).fill('0.5')
+  await expect(otherEve).toContainText(/0\.5 \/ 1 \(row 2\).*Mark by hand/)
+  await audit(page, 'rows that may be one student')
+  expect(await totals()).toEqual([
+    'Eve Hart (Row 2),0.5',
+    'Chloé Roy (Row 3),1',
+    'HART Eve (Row 4),',
+    'Chloe Roy (Row 5),',
+  ])
+
+  await identifier.check()
+  await expect(otherEve).toContainText(/same student is in rows 2, 4.*0\.5 \/ 1/)
+  await expect(identifier).toBeFocused()
+  expect(await totals()).toEqual(['Eve Hart,0.5', 'Chloé Roy,1'])
+
+  const saved = await download(page, 'Save the marking')
+  await page.reload()
+  await choose(page, 'Choose a file', [textFile('saved.json', saved)])
+  await expect(identifier).toBeChecked()
+  expect(await totals()).toEqual(['Eve Hart,0.5', 'Chloé Roy,1'])
+
+  // Release 1.10.0 saved this one, with an entry for a student who has two rows.
+  await choose(page, 'Choose another file', 'tests/compat/files/marking-missing.json')
+  await expect(page.getByRole('row').filter({ hasText: '0.5 / 1' })).toHaveCount(2)
 })
 
 test('a teacher adjusts marks, marks explanations and comments, and Moodle’s feedback is kept', async ({ page }) => {
@@ -282,6 +327,31 @@ test('marking follows a new weight and a newer worksheet, and a resubmission is 
   await audit(page, 'resubmission')
   await bob.getByRole('button', { name: 'Keep my marking' }).click()
   await expect(bob).toContainText('10 / 20')
+})
+
+test('a newer worksheet needs a newer archive if a student has submitted since', async ({ page }) => {
+  const worksheet = (bobsDate: string) =>
+    textFile(
+      'Grades.csv',
+      csvFormatRows([
+        ['Identifier', 'Full name', 'Grade', 'Maximum grade', 'Last modified (submission)', 'Last modified (grade)'],
+        ['Participant 11', 'Ada King', '', '20.00', 'Monday, 4 January 2027, 9:00 AM', '-'],
+        ['Participant 12', 'Bob Kahn', '', '20.00', bobsDate, '-'],
+      ]),
+    )
+  const [monday, friday] = [worksheet('Monday, 4 January 2027, 9:30 AM'), worksheet('Friday, 8 January 2027, 9:30 AM')]
+  const newerFiles = { ...FILES, 'Bob Kahn_12_assignsubmission_file/link.txt': SOLUTION }
+  const bob = page.getByRole('row', { name: /^Bob Kahn/ })
+  await page.goto('./#/marking')
+  await choose(page, 'Choose a file', [ARCHIVE, monday])
+  await tick(page, /two leaders/)
+  await choose(page, 'Update a Moodle file', [friday])
+  await expect(page.getByRole('alert')).toContainText(/changed for Bob Kahn, so .* both files together/)
+  await expect(bob).toContainText('Missing answer')
+  await choose(page, 'Update a Moodle file', [{ ...monday, name: 'Again.csv' }])
+  await expect(page.getByText('class.zip + Again.csv')).toBeVisible()
+  await choose(page, 'Update a Moodle file', [{ ...ARCHIVE, buffer: Buffer.from(buildArchive(newerFiles)) }, friday])
+  await expect(bob).toContainText('20 / 20')
 })
 
 function textFile(name: string, text: string): typeof ARCHIVE {

@@ -1,10 +1,10 @@
-// Shows how the file was read, and lets the teacher choose another sheet or other columns.
+// Shows how the file was read, and lets the teacher choose another sheet, other columns or the identifier.
 import type { MouseEvent } from 'react'
 import { describeColumns } from '../../../marking/describeColumns.ts'
 import type { ClassFile } from '../../../marking/reading/classFile.ts'
 import type { Column } from '../../../marking/reading/columns.ts'
 import { isWorksheet } from '../../../marking/reading/worksheet.ts'
-import { COLUMN_ROLES, listColumns, worksheetAlone } from '../../../marking/texts.ts'
+import { COLUMN_ROLES, HEADINGS, listColumns, worksheetAlone } from '../../../marking/texts.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import controls from '../../ui/components/controls.module.css'
@@ -17,11 +17,14 @@ import { markingTexts } from './texts.ts'
 
 /** The columns on offer when no table was recognised. */
 const UNNAMED_COLUMNS: readonly Column[] = [...'ABCDEFGH'].map((letter, index) => ({ index, letter, heading: '' }))
+/** The only identifier that a list has. */
+const NAME_IN_LIST: Column = { index: 0, letter: 'name', heading: '' }
 
 export function FileChoices({ file }: { readonly file: ClassFile }) {
   const text = useText()
   const texts = useTexts(markingTexts)
   const isTableAlone = useMarking((marking) => !marking.source?.folder)
+  const isFromMoodle = file.table !== null && isWorksheet(file.table.columns)
   const hasGuessed = file.warnings.some(({ choice }) => choice === 'name' || choice === 'link')
   return (
     <section className={css.reading} aria-label={texts.columnsRead}>
@@ -39,8 +42,10 @@ export function FileChoices({ file }: { readonly file: ClassFile }) {
             <span>{text(warning)}</span>
           </p>
         ))}
-      {isTableAlone && file.table && isWorksheet(file.table.columns) && <Attachments />}
-      {!file.sheetRequired && <ReadingDetails file={file} isTableAlone={isTableAlone} hasGuessed={hasGuessed} />}
+      {isTableAlone && isFromMoodle && <Attachments />}
+      {!file.sheetRequired && (
+        <ReadingDetails file={file} isTableAlone={isTableAlone} isFromMoodle={isFromMoodle} hasGuessed={hasGuessed} />
+      )}
     </section>
   )
 }
@@ -66,15 +71,20 @@ function Attachments() {
 interface ReadingDetailsProps {
   readonly file: ClassFile
   readonly isTableAlone: boolean
+  readonly isFromMoodle: boolean
   readonly hasGuessed: boolean
 }
 
-function ReadingDetails({ file, isTableAlone, hasGuessed }: ReadingDetailsProps) {
+function ReadingDetails({ file, isTableAlone, isFromMoodle, hasGuessed }: ReadingDetailsProps) {
   const text = useText()
   const texts = useTexts(markingTexts)
   const hasChosen = useMarking(({ choice }) => Boolean(choice.names ?? choice.links))
+  // The rows' remarks send the teacher to this choice.
+  const showsIdentifier = useMarking(({ choice, marks }) =>
+    Boolean(choice.ids ?? marks?.students.some(({ lookalikes }) => lookalikes)),
+  )
   return (
-    <details className={css.details} open={hasGuessed || hasChosen}>
+    <details className={css.details} open={hasGuessed || hasChosen || showsIdentifier}>
       <summary>{texts.columnsRead}</summary>
       <ul className={css.columnList}>
         {describeColumns(file).map((line) => (
@@ -82,8 +92,9 @@ function ReadingDetails({ file, isTableAlone, hasGuessed }: ReadingDetailsProps)
         ))}
       </ul>
       {isTableAlone && (
-        <details className={css.details}>
+        <details className={css.details} open={showsIdentifier}>
           <summary>{texts.chooseColumns}</summary>
+          {!isFromMoodle && <IdentifierChoice file={file} />}
           <ColumnChoice file={file} content="names" />
           <ColumnChoice file={file} content="links" />
         </details>
@@ -122,11 +133,10 @@ function ColumnChoice({ file, content }: { readonly file: ClassFile; readonly co
   const chosen = choice[content] ?? file.columns?.[content].map(({ letter }) => letter) ?? []
   const columns = file.table?.columns ?? UNNAMED_COLUMNS
 
-  function toggle(toggled: string): void {
-    const letters = columns
-      .map(({ letter }) => letter)
-      .filter((letter) => chosen.includes(letter) !== (letter === toggled))
-    chooseInFile({ ...choice, [content]: letters })
+  function toggle(letter: string): void {
+    // A list that gains columns no longer has the name as an identifier.
+    const { ids, ...withoutIds } = choice
+    chooseInFile({ ...(file.table ? choice : withoutIds), [content]: toggleColumn(columns, chosen, letter) })
   }
 
   function confirm(event: MouseEvent<HTMLButtonElement>): void {
@@ -154,4 +164,34 @@ function ColumnChoice({ file, content }: { readonly file: ClassFile; readonly co
       )}
     </fieldset>
   )
+}
+
+/** With no box checked, rows are joined only where that is safe. */
+function IdentifierChoice({ file: { table } }: { readonly file: ClassFile }) {
+  const text = useText()
+  const choice = useMarking((marking) => marking.choice)
+  // The entries of an older marking are converted as its rows are marked, which needs the rows joined as they were saved.
+  const isConverting = useMarking(
+    ({ phase, adjustments }) => phase !== null && !choice.ids && Object.keys(adjustments).length > 0,
+  )
+  const chosen = choice.ids ?? []
+  const columns = table?.columns ?? [NAME_IN_LIST]
+  return (
+    <fieldset disabled={isConverting}>
+      <legend>{text(COLUMN_ROLES.chosenIds)}</legend>
+      {columns.map((column) => (
+        <Checkbox
+          key={column.letter}
+          className={css.inline}
+          label={text(table ? listColumns([column]) : HEADINGS.name)}
+          isChecked={chosen.includes(column.letter)}
+          onChange={() => chooseInFile({ ...choice, ids: toggleColumn(columns, chosen, column.letter) })}
+        />
+      ))}
+    </fieldset>
+  )
+}
+
+function toggleColumn(columns: readonly Column[], chosen: readonly string[], toggled: string): string[] {
+  return columns.map(({ letter }) => letter).filter((letter) => chosen.includes(letter) !== (letter === toggled))
 }

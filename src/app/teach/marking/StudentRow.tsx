@@ -1,8 +1,8 @@
 import { memo, useEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
-import { type Adjustment, clearOutdated, confirmOutdated } from '../../../marking/adjustment.ts'
+import { type Adjustment, clearEntries, confirmOutdated } from '../../../marking/adjustment.ts'
 import { describeDoubts } from '../../../marking/doubts.ts'
-import { changedAfterMarking, conflictingPoints } from '../../../marking/doubtTexts.ts'
+import { changedAfterMarking, describeConflict } from '../../../marking/doubtTexts.ts'
 import { writeFeedback } from '../../../marking/feedback.ts'
 import { itemsOf } from '../../../marking/linkResult.ts'
 import { type MoodleGrade, moodleGradeOf } from '../../../marking/moodleGrade.ts'
@@ -10,9 +10,8 @@ import { hasFeedback } from '../../../marking/moodleWorksheet.ts'
 import { EXPLANATION, type Points } from '../../../marking/points.ts'
 import type { Worksheet } from '../../../marking/reading/worksheet.ts'
 import { scoreOf } from '../../../marking/score.ts'
-import { listAttachments, ONLINE_TEXT, rowsOf, type Student } from '../../../marking/student.ts'
+import { describeOtherRows, listAttachments, ONLINE_TEXT, rowsOf, type Student } from '../../../marking/student.ts'
 import { adjustmentOf, type StudentAdjustment } from '../../../marking/studentAdjustment.ts'
-import { sameStudentIn } from '../../../marking/texts.ts'
 import type { Twins } from '../../../marking/twins.ts'
 import { Icon } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
@@ -72,7 +71,7 @@ export const StudentRow = memo(function StudentRow({ student, twins, challenges,
             </p>
           ))}
           <Flags student={student} items={challenges} adjustment={adjustment} />
-          {score?.isOutdated && <OutdatedFlag student={student} />}
+          {score?.isOutdated && <OutdatedFlag student={student} outdated={adjustment.outdated} />}
         </td>
         <td className={css.explanation}>
           <span>{explanation}</span>
@@ -133,9 +132,9 @@ export const StudentRow = memo(function StudentRow({ student, twins, challenges,
   )
 })
 
-/** Follows only this student's entries. */
+/** Follows only the entries of this student, and of those who may be the same. */
 function useAdjustment(student: Student): StudentAdjustment {
-  const keys = rowsOf(student).flatMap((row) => row.keys)
+  const keys = [...rowsOf(student), ...(student.lookalikes ?? [])].flatMap((row) => row.keys)
   const own = useMarking(
     useShallow(({ adjustments }) =>
       Object.fromEntries(keys.flatMap((key) => (adjustments[key] ? [[key, adjustments[key]]] : []))),
@@ -200,8 +199,8 @@ function Flags({ student, items, adjustment }: FlagsProps) {
   const text = useText()
   const titleOf = usePartTitle()
   const doubts = describeDoubts(student, items)
-  const conflicts = Object.entries(adjustment.conflicts ?? {}).map(([id, entries]) =>
-    conflictingPoints(titleOf(id), entries),
+  const conflicts = Object.entries(adjustment.conflicts).map(([id, conflict]) =>
+    describeConflict(titleOf(id), conflict),
   )
   return (
     <>
@@ -211,7 +210,11 @@ function Flags({ student, items, adjustment }: FlagsProps) {
           <span>{student.submissionStatus}</span>
         </p>
       )}
-      {student.sameStudent && <p className={css.twins}>{text(sameStudentIn(student.sameStudent.rows))}</p>}
+      {describeOtherRows(student).map((remark) => (
+        <p key={remark.en} className={css.twins}>
+          {text(remark)}
+        </p>
+      ))}
       {[...doubts, ...conflicts].map((why) => (
         <p key={why.en} className={css.flag}>
           <Icon name="warning" size={16} />
@@ -223,14 +226,14 @@ function Flags({ student, items, adjustment }: FlagsProps) {
 }
 
 /** Asks the teacher whether what they entered still holds for the student's new answer. */
-function OutdatedFlag({ student }: Pick<Props, 'student'>) {
+function OutdatedFlag({ student, outdated }: Pick<Props, 'student'> & Pick<StudentAdjustment, 'outdated'>) {
   const text = useText()
   const texts = useTexts(markingTexts)
 
-  function settle(change: (adjustment: Adjustment, student: Student) => Adjustment): void {
+  function settle(change: (adjustment: Adjustment, row: Student) => Adjustment): void {
     // The button that was pressed is about to disappear.
     document.getElementById(rowIdOf(student))?.focus()
-    updateAdjustment(student, (adjustment) => change(adjustment, student))
+    updateAdjustment(student, change)
   }
 
   return (
@@ -242,7 +245,11 @@ function OutdatedFlag({ student }: Pick<Props, 'student'>) {
           {texts.keepMarking}
         </button>
         {' · '}
-        <button type="button" className={controls.link} onClick={() => settle(clearOutdated)}>
+        <button
+          type="button"
+          className={controls.link}
+          onClick={() => settle((adjustment) => clearEntries(adjustment, outdated))}
+        >
           {texts.clearMarking}
         </button>
       </span>

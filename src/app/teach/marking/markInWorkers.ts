@@ -1,10 +1,10 @@
+import type { Round } from '../../../marking/gradeAll.ts'
 import { type MarkingOptions, type Marks, markClass } from '../../../marking/marks.ts'
 import type { Submission } from '../../../marking/reading/submission.ts'
 import type { Runner } from '../../../runs/workers/workerPool.ts'
 import { createGraderPool, createLinkPool } from '../../../worker/markingPools.ts'
 
-/** `short` and `long` are the two rounds of replays, and `first` and `second` the two attempts at programs. */
-export type Phase = 'reading' | 'short' | 'first' | 'second' | 'long'
+export type Phase = 'reading' | Round
 
 export interface WorkerOptions extends Pick<MarkingOptions, 'assigned' | 'knownGrades' | 'kept' | 'onRows'> {
   /** Terminates the workers. The promise then rejects or never settles. */

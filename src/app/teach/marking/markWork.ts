@@ -1,4 +1,6 @@
 // Reads and marks a class, and reports its rows as they become ready.
+import type { Basis } from '../../../marking/adjustment.ts'
+import { findConversions } from '../../../marking/formerHashes.ts'
 import { type Item, loadItemsOf } from '../../../marking/items.ts'
 import type { MarkingWork } from '../../../marking/markingFile.ts'
 import type { Marks } from '../../../marking/marks.ts'
@@ -23,6 +25,8 @@ export interface MarkedClass {
   readonly marks: Marks
   readonly attempts: Attempts
   readonly items: ReadonlyMap<string, Item>
+  /** What becomes of the bases that an earlier version saved for these students. */
+  readonly conversions: ReadonlyMap<Basis, Basis>
 }
 
 /** A class that is already read, and those of its students who need not be marked again. */
@@ -40,18 +44,26 @@ interface Options extends Pick<WorkerOptions, 'knownGrades' | 'signal' | 'onPhas
 }
 
 export async function markWork(
-  { source, choice, assigned }: MarkingWork,
+  { source, choice, assigned, adjustments }: MarkingWork,
   { attempts, resumption, onPartial, ...options }: Options,
 ): Promise<MarkedClass> {
   let latestReport = 0
   /** A row of the first marking stays on screen until the second replaces it. */
   const shown = new Map<number, Student>()
+  const conversions = new Map<Basis, Basis>()
+  const converting = new Map<Student, Promise<void>>()
+
+  async function convert(student: Student): Promise<void> {
+    for (const [former, converted] of await findConversions(student, adjustments)) conversions.set(former, converted)
+  }
 
   async function describe(file: ClassFile, marks: Omit<Marks, 'challenges'>): Promise<MarkedClass> {
     const found = attempts
     const items = await loadItemsOf([...found.counts.keys(), ...(assigned ?? [])].sort())
+    for (const student of marks.students) if (!converting.has(student)) converting.set(student, convert(student))
+    await Promise.all(converting.values())
     const challenges = assigned ?? [...items.keys()].filter((id) => found.counts.has(id))
-    return { file, marks: { ...marks, challenges }, attempts: found, items }
+    return { file, marks: { ...marks, challenges }, attempts: found, items, conversions }
   }
 
   /** With a null list, any item counts, and no program is matched with an exercise unless its name says so. */

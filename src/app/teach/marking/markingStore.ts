@@ -3,6 +3,7 @@
 import { create } from 'zustand'
 import { type Adjustment, type Adjustments, type Entries, enter } from '../../../marking/adjustment.ts'
 import { hasUnjudgedAnswer } from '../../../marking/doubts.ts'
+import { applyConversions } from '../../../marking/formerHashes.ts'
 import { hasTimedOut } from '../../../marking/gradeAll.ts'
 import { InputError } from '../../../marking/inputError.ts'
 import type { Item } from '../../../marking/items.ts'
@@ -146,10 +147,10 @@ export function setPoints(part: string, text: string): void {
 export function adjust(student: Student, entries: Entries): void {
   const { marks, typedPoints } = useMarking.getState()
   const points = marks && pointsOf(marks.challenges, typedPoints)
-  if (points) updateAdjustment(student, (adjustment) => enter(adjustment, entries, student, points))
+  if (points) updateAdjustment(student, (adjustment, row) => enter(adjustment, entries, row, points))
 }
 
-export function updateAdjustment(student: Student, change: (adjustment: Adjustment) => Adjustment): void {
+export function updateAdjustment(student: Student, change: (adjustment: Adjustment, row: Student) => Adjustment): void {
   useMarking.setState(({ adjustments }) => ({
     adjustments: changeAdjustment(student, adjustments, change),
     isUnsaved: true,
@@ -200,9 +201,9 @@ export async function markAgain(change: Partial<MarkingState> = {}, resumption?:
   update({ ...change, marks: remaining, phase: source && 'reading', error: null })
   if (!source) return
 
-  const toState = (marked: MarkedClass) => ({
+  const toState = ({ conversions, ...marked }: MarkedClass) => ({
     ...reuseLists(marked),
-    adjustments: addMissingBases(marked.marks.students, work.typedPoints),
+    adjustments: applyConversions(addMissingBases(marked.marks.students, work.typedPoints), conversions),
   })
   try {
     const marked = await markWork(
@@ -223,7 +224,7 @@ export async function markAgain(change: Partial<MarkingState> = {}, resumption?:
 }
 
 /** Keeps the store's lists of items if they are equal, so that a new row does not render all the others again. */
-function reuseLists({ marks, items, ...rest }: MarkedClass): MarkedClass {
+function reuseLists({ marks, items, ...rest }: Omit<MarkedClass, 'conversions'>): Omit<MarkedClass, 'conversions'> {
   const shown = useMarking.getState()
   const challenges =
     shown.marks?.challenges.join() === marks.challenges.join() ? shown.marks.challenges : marks.challenges

@@ -1,0 +1,145 @@
+// Tests `verify --id`, and what is said without it about rows that may be one student's.
+import { csvFormatRows, csvParse, csvParseRows } from 'd3-dsv'
+import { expect, test } from 'vitest'
+import { buildArchive } from '../../../tests/tools/workbook.ts'
+import { runCommand } from '../testing.ts'
+import type { VerifyReport } from './verify.ts'
+
+const START = 'https://example.edu/#/leader-election?challenge=two-leaders'
+const LINKS: Readonly<Record<string, string>> = {
+  solved: `${START}&do=partition+n1,n2+%7C+n3,n4,n5+at+1s&end`,
+  failed: `${START}&do=cut+n1--n2+from+1s&end`,
+}
+const COMMAND = 'verify in --challenge leader-election/two-leaders --missing-as-zero'
+
+/** “Card” and “Team” are no headings that Faultline takes for an identifier. */
+const form = (...rows: readonly string[]) =>
+  csvFormatRows([
+    ['Name', 'Card', 'Team', 'Link'],
+    ...rows.map((row) => row.split(';').map((cell) => LINKS[cell] ?? cell)),
+  ])
+
+async function listTotals(file: string, options = ''): Promise<string[]> {
+  const { written } = await runCommand(`${COMMAND} --marks m ${options}`.trim(), { in: file })
+  return csvParseRows(written.m ?? '')
+    .slice(1)
+    .map((cells) => cells.join(' = '))
+}
+
+const NAMES_ONLY = form(
+  'Eve Adams;;;solved',
+  'Chloé Durand;;;solved',
+  'Eve Adams;;;solved',
+  'CHLOE DURAND;;;',
+  'Cy Dunn;;;solved',
+  'Dunn Cy;;;failed',
+  'Ann Reed;;;failed',
+)
+
+test('rows that only share a name keep a line each, and a missing answer costs the other row nothing', async () => {
+  expect(await listTotals(NAMES_ONLY)).toEqual([
+    'Eve Adams (Row 2) = 1',
+    'Chloé Durand (Row 3) = 1',
+    'Eve Adams (Row 4) = 1',
+    'CHLOE DURAND (Row 5) = ',
+    'Cy Dunn (Row 6) = ',
+    'Dunn Cy (Row 7) = ',
+    'Ann Reed = 0',
+  ])
+})
+
+test('such rows say so in every output, even if their marks agree', async () => {
+  const remark = 'The same name or identifier appears elsewhere (row 4).'
+  const { out, written } = await runCommand(`${COMMAND} --csv c`, { in: NAMES_ONLY })
+  const { students }: VerifyReport = JSON.parse((await runCommand(`${COMMAND} --json`, { in: NAMES_ONLY })).out)
+  expect(out).toMatch(/2 +Eve Adams +The same name .*\(row 4\)\..*enter each one’s points.*with “--id”\.\n/)
+  expect(out).toContain('Mark rows 5, 6, 7 by hand')
+  expect(csvParse(written.c?.slice(1) ?? '')[0]).toMatchObject({ Remarks: expect.stringContaining(remark) })
+  expect(students[0]).toMatchObject({ doubts: [], remarks: [{ en: expect.stringContaining(remark) }] })
+  expect(students.at(-1)?.remarks).toEqual([])
+})
+
+test('that remark names five rows at most, and none that an identifier tells apart', async () => {
+  const emails = ['a@x.test', 'b@x.test', '', '', '', '', '', '']
+  const file = csvFormatRows([['Name', 'Email', 'Link'], ...emails.map((email) => ['Ann', email, START])])
+  expect((await runCommand(COMMAND, { in: file })).out).toMatch(/^ +2 +Ann +The same .*\(rows 4, 5, 6, 7, 8, …\)/m)
+})
+
+test('with the name as the identifier, each student has one line, and the full table keeps every row', async () => {
+  expect(await listTotals(NAMES_ONLY, '--id Name')).toEqual([
+    'Eve Adams = 1',
+    'Chloé Durand = 1',
+    'Cy Dunn = ',
+    'Ann Reed = 0',
+  ])
+  const { out, written } = await runCommand(`${COMMAND} --id A --csv c`, { in: NAMES_ONLY })
+  expect(csvParse(written.c?.slice(1) ?? '')).toHaveLength(7)
+  expect(out).not.toContain('same name')
+  expect(out).toMatch(/^Identifier .*: A “Name”$/m)
+})
+
+test.each([
+  ['joins any names, under the longest', ['Dan;d@x.test;;solved', 'Daniel Smith;D@x.test;;'], ['Daniel Smith = 1']],
+  ['ignores spaces in a number', ['Ann;20 27;;solved', 'Anne;2027;;'], ['Anne = 1']],
+  ['keeps the dots of an address', ['Ann;a.b@x.test;;solved', 'Bob;b.a@x.test;;'], ['Ann = 1', 'Bob = 0']],
+  ['keeps the order of a number', ['Ann;20-27;;solved', 'Bob;27-20;;'], ['Ann = 1', 'Bob = 0']],
+  ['compares other values as names', ['Ann;Zoé O’Neil;;solved', "Anne;O'NEIL, Zoe;;"], ['Anne = 1']],
+  ['takes no initial for a word', ['Ann;Ann Lee;;solved', 'Ali;A. Lee;;'], ['Ann = 1', 'Ali = 0']],
+  ['compares no other rows', ['Ann;1;;solved', 'Ann;2;;failed'], ['Ann (Row 2) = 1', 'Ann (Row 3) = 0']],
+  ['joins nobody if it is blank', ['Ann;;;solved', 'Bob;-;;', 'Cy;-;;'], ['Ann = 1', 'Bob = 0', 'Cy = 0']],
+  ['joins nobody if it is rounded', ['Ann;2.02E+11;;solved', 'Bob;2.02E+11;;'], ['Ann = 1', 'Bob = 0']],
+  [
+    'joins nobody if three unrelated names share it',
+    ['Ann;n/a;;solved', 'Bob;N/A;;', 'Cy;n/a;;'],
+    ['Ann = 1', 'Bob = 0', 'Cy = 0'],
+  ],
+])('a chosen identifier %s', async (_, rows, totals) => {
+  expect(await listTotals(form(...rows), '--id Card')).toEqual(totals)
+})
+
+test('several columns must all match, even if the whole class shares one', async () => {
+  const file = form('Ann;;A;solved', 'Bob;;A;failed', 'Cy;;A;failed', 'Ann;;B;failed', 'Ann;;A;')
+  expect(await listTotals(file, '--id Name --id Team')).toEqual([
+    'Ann (Row 2) = 1',
+    'Bob = 0',
+    'Cy = 0',
+    'Ann (Row 5) = 0',
+  ])
+})
+
+test('a chosen identifier outranks an address that differs', async () => {
+  const file = csvFormatRows([
+    ['Name', 'Email', 'Link'],
+    ['Ann', 'a@x.test', LINKS.solved ?? ''],
+    ['Ann', 'b@x.test', ''],
+  ])
+  expect(await listTotals(file)).toEqual(['Ann (a@x.test) = 1', 'Ann (b@x.test) = 0'])
+  expect(await listTotals(file, '--id Name')).toEqual(['Ann = 1'])
+})
+
+const LIST = `Ann Lee ${LINKS.solved}\nBob ${LINKS.failed}\nLee Ann ${START}&end`
+
+test.each(['name', 'Nom'])('a list takes “%s” as its identifier', async (label) => {
+  expect(await listTotals(LIST, `--id ${label}`)).toEqual(['Ann Lee = 1', 'Bob = 0'])
+})
+
+test.each([
+  ['a list', LIST, 'A', 'can only be “name”'],
+  ['a table', NAMES_ONLY, 'Email', /“Email”.*“--id”/],
+  [
+    'a folder',
+    buildArchive({ 'Ann/link.txt': START, 'Bob/link.txt': START }),
+    'name',
+    'already tell their students apart',
+  ],
+  [
+    'Moodle’s worksheet',
+    'Identifier,Full name,Grade,Last modified (grade)\nParticipant 1,Ann,,-',
+    'B',
+    'already tell their students apart',
+  ],
+])('%s refuses an identifier that it cannot use', async (_, file, label, reason) => {
+  const { code, err, written } = await runCommand(`${COMMAND} --marks m --id ${label}`, { in: file })
+  expect({ code, written }).toEqual({ code: 2, written: {} })
+  expect(err).toMatch(reason)
+})

@@ -1,0 +1,93 @@
+// Tests what a teacher's entry in one row does to the other rows that are, or may be, that student's.
+import { csvFormatRows } from 'd3-dsv'
+import { expect, test } from 'vitest'
+import { toInputFile } from '../../tests/tools/workbook.ts'
+import { type Adjustments, clearEntries, confirmOutdated, type Entries, enter } from './adjustment.ts'
+import { markClass } from './marks.ts'
+import { EXPLANATION } from './points.ts'
+import { readClass, toClassSource } from './reading/classSource.ts'
+import { scoreOf } from './score.ts'
+import type { Student } from './student.ts'
+import { adjustmentOf, changeAdjustment } from './studentAdjustment.ts'
+import { verifyLink } from './verifyLink.ts'
+
+const ITEM = 'leader-election/two-leaders'
+const START = 'https://example.edu/#/leader-election?challenge=two-leaders'
+const SOLVED = `${START}&do=partition+n1,n2+%7C+n3,n4,n5+at+1s&end`
+const FAILED = `${START}&do=cut+n1--n2+from+1s&end`
+const POINTS = new Map([[ITEM, 4]])
+const BY_NAME = ['Name']
+
+/** Marks a form in which every row is named Eve. */
+async function markRows(links: readonly string[], ids: readonly string[] = []): Promise<readonly Student[]> {
+  const file = toInputFile('class.csv', csvFormatRows([['Name', 'Link'], ...links.map((link) => ['Eve', link])]))
+  const { submissions } = await readClass(await toClassSource([file]), { ids })
+  const { students } = await markClass(submissions, {
+    assigned: [ITEM],
+    startWorkers: () => ({ run: verifyLink, close: () => {} }),
+    startGraders: () => expect.unreachable(),
+  })
+  return students
+}
+
+function adjust(student: Student | undefined, entries: Entries, adjustments: Adjustments = {}): Adjustments {
+  return changeAdjustment(student as Student, adjustments, (adjustment, row) => enter(adjustment, entries, row, POINTS))
+}
+
+const give = (typed: string): Entries => ({ points: { [ITEM]: typed } })
+
+function totalsOf(students: readonly Student[], adjustments: Adjustments): (number | null)[] {
+  return students.map((student) => scoreOf(student, POINTS, true, adjustmentOf(student, adjustments)).earned)
+}
+
+test('an entry empties that part in a row that may be the same student’s, until it is entered there too', async () => {
+  const rows = await markRows([SOLVED, SOLVED])
+  const first = adjust(rows[0], give('3'))
+  expect(totalsOf(rows, first)).toEqual([3, null])
+  expect(adjustmentOf(rows[1] as Student, first).conflicts).toEqual({
+    [ITEM]: { cause: 'lookalike', entries: [{ row: 2, points: '3 / 4' }] },
+  })
+  expect(totalsOf(rows, adjust(rows[1], give('4'), first))).toEqual([3, 4])
+  expect(totalsOf(rows, adjust(rows[0], give(''), first))).toEqual([4, 4])
+})
+
+test.each<[string, string[], Entries, (number | null)[]]>([
+  ['the computed points', [SOLVED, SOLVED], give('4,0'), [4, 4]],
+  ['a comment', [SOLVED, SOLVED], { comment: 'Good.' }, [4, 4]],
+  ['points for the explanation', [SOLVED, SOLVED], { points: { [EXPLANATION]: '1' } }, [4, 4]],
+  ['points in a row without an attempt', ['', SOLVED], give('0'), [0, 4]],
+  ['points beside a row without an attempt', [FAILED, ''], give('1'), [1, 0]],
+])('entering %s leaves the other row as it is', async (_, links, entries, totals) => {
+  const rows = await markRows(links)
+  expect(totalsOf(rows, adjust(rows[0], entries))).toEqual(totals)
+})
+
+test.each([
+  ['3', [SOLVED, FAILED], [3, 3]],
+  ['0', [FAILED, FAILED], [0, 0]],
+  // It may only have been meant to cancel a duplicate.
+  ['0', [SOLVED, SOLVED], [null, null]],
+  ['0', ['', SOLVED], [null, null]],
+])('%s in one row, before the identifier is chosen (%#)', async (typed, links, totals) => {
+  const adjustments = adjust((await markRows(links))[0], { ...give(typed), comment: 'Seen.' })
+  const rows = await markRows(links, BY_NAME)
+  expect(totalsOf(rows, adjustments)).toEqual(totals)
+  for (const row of rows) expect(adjustmentOf(row, adjustments)).toMatchObject({ outdated: [], comment: 'Seen.' })
+  expect(totalsOf(rows, adjust(rows[1], give('0'), adjustments))).toEqual([0, 0])
+})
+
+test('an entry stays current when the identifier is given up', async () => {
+  const adjustments = adjust((await markRows([SOLVED, FAILED], BY_NAME))[0], give('3'))
+  expect(totalsOf(await markRows([SOLVED, FAILED]), adjustments)).toEqual([3, 3])
+})
+
+test('a new answer in one row outdates the student’s entry, which is then kept or cleared in all', async () => {
+  const adjustments = adjust((await markRows([FAILED, ''], BY_NAME))[0], give('1'))
+  const rows = await markRows([FAILED, FAILED], BY_NAME)
+  const eve = rows[0] as Student
+  const { outdated } = adjustmentOf(eve, adjustments)
+  const cleared = changeAdjustment(eve, adjustments, (adjustment) => clearEntries(adjustment, outdated))
+  expect(totalsOf(rows, adjustments)).toEqual([null, null])
+  expect(totalsOf(rows, changeAdjustment(eve, adjustments, confirmOutdated))).toEqual([1, 1])
+  expect(totalsOf(rows, cleared)).toEqual([0, 0])
+})
