@@ -33,8 +33,11 @@ const NEXT_URL = /https?(?::\/\/|%(?:25)*3A)|(?:#|%23)\/|\swww\./i
 const SUMMARY_LABEL =
   /^(?:(?:grand |sous |sub ?)?tota(?:l|ls|ux)|(?:overall |group |class )?(?:average|mean)|moyenne|somme|sum|gesamt)(?: (?:generale?|globale|du groupe|de la classe|students?|etudiants?|\d+))*$/
 
-/** Matches a cell that an export adds: a score, a duration such as "5 mins 3 secs", or a date with its time. */
-const FIGURE_OR_DATE = /^(?:\P{L}*|(?:\d+ \p{L}+ ?)+|.{0,40}\d:\d\d.{0,12})$/u
+/**
+ * Matches a cell that an export adds: a score, a duration such as "5 mins 3 secs", or a date in figures. A date in words
+ * cannot be told from a student's note, so it is shown.
+ */
+const FIGURE_OR_DATE = /^(?:\P{L}*(?:[AP]M)?(?: GMT\P{L}*)?|(?:\d+ (?:s|sec|min|h|hour|heure|day|jour)s? ?)+)$/u
 
 /** `file` is the text of a file, or the cells of a spreadsheet. */
 export function readSubmissions(file: string | readonly Row[], choice: ColumnChoice = {}): Submissions {
@@ -46,7 +49,9 @@ export function readSubmissions(file: string | readonly Row[], choice: ColumnCho
     throw new InputError(texts.noSuchColumns([...choice.names, ...(choice.links ?? [])], 'name'))
   if (choice.links?.length) throw new InputError(texts.noSuchColumns(choice.links, 'link'))
   requireClassSize(lines.map((line) => [line]))
-  const entries = fromLines(lines)
+  const { ids = [] } = choice
+  if (ids.some((label) => !/^(?:name|nom)$/i.test(label))) throw new InputError(texts.listHasOnlyNames)
+  const entries = fromLines(lines).map((entry) => (ids.length > 0 ? { ...entry, chosenIds: [entry.name] } : entry))
   const summaries = entries.filter(({ name, links }) => links.length === 0 && isSummary([name]))
   const submissions = doubtUnnamedLinks(entries.filter((entry) => !summaries.includes(entry)))
   const warnings = [...warnAboutUnnamed(submissions), ...warnAboutSummaries(summaries)]
@@ -113,9 +118,8 @@ function fromTable({ separator, rows, headingIndex, isGuess }: Table, choice: Co
 
 function fromCells(row: number, cells: Row, { columns, all, suspects, searched, unread }: ChosenColumns): Submission {
   const cell = (column: Column | null) => (column && cells[column.index]) ?? ''
-  const identifiers = [columns.id, ...columns.otherIds]
-    .map(cell)
-    .map((text) => (isBlank(text) ? '' : normalizeSpace(text)))
+  const identifierIn = (column: Column | null) => (isBlank(cell(column)) ? '' : normalizeSpace(cell(column)))
+  const identifiers = [columns.id, ...columns.otherIds].map(identifierIn)
   const [id = '', ...otherIds] = identifiers
   const answers = columns.links.map(cell)
   const written = [...columns.links, ...columns.explanations].sort((a, b) => a.index - b.index).map(cell)
@@ -130,6 +134,7 @@ function fromCells(row: number, cells: Row, { columns, all, suspects, searched, 
     id,
     otherIds: otherIds.filter((text) => text !== ''),
     identifiers,
+    ...(columns.chosenIds.length > 0 && { chosenIds: columns.chosenIds.map(identifierIn) }),
     explanation: explanationOf(written),
     written,
     otherCells: (participant ? [] : unread)
