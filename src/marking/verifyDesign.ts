@@ -10,16 +10,14 @@ import { writeLink } from '../runs/links/link.ts'
 import { printIntervention } from '../sim/interventions/syntax/print.ts'
 import type { Run } from '../sim/run.ts'
 import type { LinkResult } from './linkResult.ts'
-import { withStableEngine } from './stableEngine.ts'
 import * as texts from './texts.ts'
 
 const STATUSES = { solved: 'solved', failed: 'unsolved', invalid: 'altered' } as const
 
 export async function verifyDesign(run: Run, assigned: readonly string[] | null): Promise<LinkResult> {
   const design = requireDesign(run.design)
-  const pattern = compileDesign(design)
   const describeRun = async (shown: Run) => ({
-    link: (await writeLink(withStableEngine(shown, pattern), pattern)).hash,
+    link: (await writeLink(shown, compileDesign(design))).hash,
     interventions: shown.interventions.map(printIntervention),
   })
   const challenge = findDesignChallenge(run.challenge)

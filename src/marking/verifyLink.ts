@@ -26,7 +26,6 @@ import { restoreCase } from './capitals.ts'
 import * as doubtTexts from './doubtTexts.ts'
 import { isUntouched, taskSettings } from './isUntouched.ts'
 import { type LinkResult, resultWithoutRun, type Status } from './linkResult.ts'
-import { withStableEngine } from './stableEngine.ts'
 import * as texts from './texts.ts'
 
 /** A link to verify, and the criteria for judging it. Challenges are named `pattern/challenge`, and exercises `pattern/exercise`. */
@@ -54,8 +53,7 @@ export async function verifyLink(job: LinkJob): Promise<LinkResult> {
     const parsedLink = await readExtractedLink(job.link)
     if (!parsedLink.ok) return unreadableResult(job.link, parsedLink.why)
     const { run } = parsedLink
-    const namesEngine = job.link.params.some(([name]) => name === 'engine' || name === 'z')
-    const { hash } = await writeLink(namesEngine ? run : withStableEngine(run, pattern), pattern)
+    const { hash } = await writeLink(run, pattern)
     const exercise = answeredExercise(run)
     const verdict = exercise === undefined ? verifyRun(run, pattern, job) : readAnswer(run, exercise, job)
     const interventions = run.interventions.map(printIntervention)

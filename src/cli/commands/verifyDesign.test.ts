@@ -4,7 +4,7 @@ import { answerTo, challengeOf, type Edit, link, set } from '../../../tests/desi
 import { attemptRun } from '../../designer/challenges/attemptRun.ts'
 import { compileDesign } from '../../designer/compileDesign.ts'
 import { itemsOf } from '../../marking/linkResult.ts'
-import { readLink, writeLink } from '../../runs/links/link.ts'
+import { writeLink } from '../../runs/links/link.ts'
 import type { Run } from '../../sim/run.ts'
 import { runCommand } from '../testing.ts'
 import type { VerifyReport } from './verify.ts'
@@ -44,7 +44,7 @@ test('marks a design under the challenge’s own faults, and groups identical de
   expect(identical).toEqual([{ challenge: ITEM, rows: [1, 2] }])
 })
 
-test('an answer of engine 6 counts as current, and keeps the link by which a saved marking knows it', async () => {
+test('an answer of engine 6 counts as current, so one that fails gets 0', async () => {
   const { students } = await verify([
     `Student A ${await linkOf([retryAfter(200)], { engine: '6' })}`,
     `Student B ${await linkOf([set('api', { workers: 5 })], { engine: '6' })}`,
@@ -53,8 +53,6 @@ test('an answer of engine 6 counts as current, and keeps the link by which a sav
     { marks: { [ITEM]: 1 }, links: [{ status: 'solved' }] },
     { marks: { [ITEM]: 0 }, links: [{ status: 'unsolved' }] },
   ])
-  for (const { link } of students.flatMap(({ links }) => links))
-    expect(await readLink(link ?? '')).toMatchObject({ run: { engine: '6' } })
 })
 
 test('does not flag designs that differ from the start by one setting', async () => {
