@@ -193,13 +193,17 @@ describe('run', () => {
     'fail 100% at service from 5s to 20s',
   ]
 
-  test('exits with 0 if every --expect is met, and with 1 otherwise', async () => {
+  test('exits with 0 if every --expect is met, with 1 for another verdict, and else with 2', async () => {
     const exitCodeWhenExpecting = async (...claims: string[]) =>
       (await runCommand([...violatingRunArgs, ...claims.flatMap((word) => ['--expect', word])])).code
     expect(await exitCodeWhenExpecting('failing-service-shielded=violated')).toBe(0)
     expect(await exitCodeWhenExpecting('failing-service-shielded=held')).toBe(1)
     expect(await exitCodeWhenExpecting('half-open-limits-probes=violated')).toBe(1)
-    expect(await exitCodeWhenExpecting('failing-service-shielded=violated', 'half-open-limits-probes=held')).toBe(0)
+    // Without the breaker, nothing tests the limit on probes.
+    expect(await exitCodeWhenExpecting('failing-service-shielded=violated', 'half-open-limits-probes=held')).toBe(2)
+    expect(await exitCodeWhenExpecting('failing-service-shielded=held', 'half-open-limits-probes=held')).toBe(1)
+    const withBreaker = [...violatingRunArgs.filter((arg) => !/--set|breaker=off/.test(arg)), '--expect']
+    expect(await runCommand([...withBreaker, 'half-open-limits-probes=held'])).toMatchObject({ code: 0, err: '' })
     expect((await runCommand([...violatingRunArgs, '--expect', 'failing-service-shielded=held'])).err).toBe(
       'Expected the claim “failing-service-shielded” to be “held”, but its verdict is “violated”.\n',
     )

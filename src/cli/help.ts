@@ -118,7 +118,8 @@ Example
 Exit codes
   0  Success
   1  A guaranteed claim or a design’s objective was violated, an --expect was not met, or check found a problem
-  2  Invalid input, a run that reached a simulation limit, or an objective that weak-points could not test
+  2  Invalid input, a run that reached a simulation limit, a claim expected to hold that was not tested or decided,
+     or an objective that weak-points could not test
 `,
   fr: `list
   Liste les patterns avec leurs variantes, paramètres, propriétés, défis et tâches.
@@ -207,7 +208,8 @@ Exemple
 Codes de sortie
   0  Succès
   1  Propriété garantie violée, objectif d’une architecture manqué, --expect non satisfait, ou problème détecté par check
-  2  Entrée non valide, limite de la simulation atteinte, ou objectif que weak-points n’a pas pu tester
+  2  Entrée non valide, limite de la simulation atteinte, propriété attendue « held » mais non testée ou sans verdict,
+     ou objectif que weak-points n’a pas pu tester
 `,
 }
 

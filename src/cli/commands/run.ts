@@ -17,7 +17,7 @@ import { unknownName } from '../../sim/interventions/syntax/unknownName.ts'
 import type { Run } from '../../sim/run.ts'
 import type { LimitReached, TraceEvent } from '../../sim/trace.ts'
 import { traceLine } from '../../sim/traceText.ts'
-import type { LocalizedText } from '../../text/localizedText.ts'
+import type { Language, LocalizedText } from '../../text/localizedText.ts'
 import { type Io, printToStderr, UsageError } from '../io.ts'
 import { type OptionKinds, parseOptions } from '../options.ts'
 import { reserveOutputs, writeOutput } from '../outputs.ts'
@@ -26,7 +26,7 @@ import type { InputOf, JobName, OutputOf } from '../threads/jobs.ts'
 import { createProgramPool } from '../threads/programPool.ts'
 import type { ReportJob } from '../threads/reportRun.ts'
 import { formatPrimer, primerToJson } from './primer.ts'
-import { formatReport } from './runReport.ts'
+import { formatReport, formatVerdict } from './runReport.ts'
 
 const OPTIONS: OptionKinds = {
   ...RUN_OPTIONS,
@@ -138,10 +138,12 @@ function* traceChunks(trace: Iterable<TraceEvent>): Generator<string> {
 }
 
 /**
- * Prints each unmet `--expect`. Returns 1 if there is one, or if a guaranteed claim was unexpectedly violated, and 0
- * otherwise.
+ * Prints each unmet `--expect`. Returns 1 if a claim has another verdict, or if a guaranteed claim was unexpectedly
+ * violated. Otherwise, returns 2 if a claim that was expected to hold is untested or undecided.
  */
 function exitCodeForClaims({ claims }: Report, expectations: readonly Expectation[], io: Io): number {
+  const isExpected = (id: string, verdict: Expectation['verdict']) =>
+    expectations.some((expectation) => expectation.claim === id && expectation.verdict === verdict)
   const unmetExpectations = expectations.filter(({ claim, verdict }) => findClaim(claims, claim)?.verdict !== verdict)
   for (const { claim, verdict } of unmetExpectations) {
     const actual = findClaim(claims, claim)?.verdict
@@ -151,13 +153,23 @@ function exitCodeForClaims({ claims }: Report, expectations: readonly Expectatio
     }
     printToStderr(io, message)
   }
-  const hasUnexpectedViolation = claims.some(
-    ({ id, verdict, promised }) =>
-      verdict === 'violated' &&
-      promised &&
-      !expectations.some((expectation) => expectation.claim === id && expectation.verdict === 'violated'),
+  const inconclusive = claims.filter(
+    ({ id, untested, undecided }) => (untested || undecided !== undefined) && isExpected(id, 'held'),
   )
-  return unmetExpectations.length > 0 || hasUnexpectedViolation ? 1 : 0
+  for (const claim of inconclusive) printToStderr(io, describeInconclusive(claim))
+  const hasUnexpectedViolation = claims.some(
+    ({ id, verdict, promised }) => verdict === 'violated' && promised && !isExpected(id, 'violated'),
+  )
+  if (unmetExpectations.length > 0 || hasUnexpectedViolation) return 1
+  return inconclusive.length > 0 ? 2 : 0
+}
+
+function describeInconclusive(claim: ClaimReport): LocalizedText {
+  const reason = (language: Language) => formatVerdict(claim, language).replace(/\.?$/, '.')
+  return {
+    en: `Expected the claim “${claim.id}” to hold, but it is ${reason('en')}`,
+    fr: `La propriété « ${claim.id} » devait être respectée, mais elle reste ${reason('fr')}`,
+  }
 }
 
 function findClaim(claims: readonly ClaimReport[], id: string): ClaimReport | undefined {

@@ -1,11 +1,17 @@
-// Tests the exit code of `run` when a limit stops the run: a violation found earlier takes precedence. Uses the toy
+// Tests the exit code of `run` when a limit stops the run or a checker: a violation takes precedence. Uses the toy
 // pattern, whose claims can be violated even when their assumptions hold.
 import { expect, test, vi } from 'vitest'
 import { toyPattern } from '../../pattern-parts/testing/toyPattern.ts'
+import type { Monitor } from '../../sim/claim.ts'
+
+const givesUp: Monitor<null> = { start: null, next: () => null, judge: () => ({ verdict: 'held', undecided: [] }) }
+const claims = toyPattern.claims.flatMap((claim) =>
+  claim.id === 'few-greetings' ? [claim, { ...claim, id: 'too-hard', monitor: () => givesUp }] : [claim],
+)
 
 vi.doMock('../../patterns/registry.ts', async (original) => ({
   ...(await original<object>()),
-  registry: [{ id: toyPattern.card.id, load: async () => ({ default: toyPattern }) }],
+  registry: [{ id: toyPattern.card.id, load: async () => ({ default: { ...toyPattern, claims } }) }],
 }))
 const { runCommand } = await import('../testing.ts')
 
@@ -34,4 +40,11 @@ test('exits with 1 if an expectation fails, and with 2 if it is met', async () =
   })
   const violated = ['--set', 'greetingsMax=3', '--expect', 'few-greetings=violated']
   expect(await runUntilLimit(...violated)).toEqual({ code: 2, err: limitMessage })
+})
+
+test('exits with 2 if a claim that is expected to hold is undecided, and with 1 if another is violated', async () => {
+  const command = 'run toy --until 3s --expect too-hard=held'
+  const err = expect.stringMatching(/^Expected the claim “too-hard” to hold, but it is undecided since \w+\.\n$/)
+  expect(await runCommand(command)).toMatchObject({ code: 2, err })
+  expect(await runCommand(`${command} --set greetingsMax=3`)).toMatchObject({ code: 1, err })
 })

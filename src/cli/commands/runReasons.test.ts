@@ -33,12 +33,33 @@ test('the count of successes says how many were partial, which JSON does not', a
   })
 })
 
+test('a claim that is expected to hold but is not tested gives 2 and the reason, and the same JSON', async () => {
+  const args = [
+    'run',
+    'leader-election',
+    '--json',
+    ...['n1', 'n2', 'n3'].flatMap((id) => ['--do', `crash ${id} at 0s`]),
+  ]
+  const expecting = [...args, '--expect', 'a-leader-emerges=held']
+  expect(await runCommand(expecting)).toMatchObject({
+    code: 2,
+    out: (await runCommand(args)).out,
+    err: 'Expected the claim “a-leader-emerges” to hold, but it is not tested: a fault is still active.\n',
+  })
+  expect((await runCommand(expecting, {}, 'fr')).err).toMatch(
+    /reste non testée\s: une panne est toujours en cours\.\n$/,
+  )
+})
+
 describe('a claim that is not tested, although no fault is active', () => {
   const shortTimeout = ['paxos', '--set', 'timeout=10', '--do', 'ask p1 propose at 1s']
 
   test('is followed by its reason', async () => {
     expect((await runCommand(['run', ...shortTimeout])).out).toMatch(
       /– {2}termination .+ not tested\. The proposer’s timeout is too short/,
+    )
+    expect((await runCommand(['run', ...shortTimeout, '--expect', 'termination=held'])).err).toMatch(
+      /it is not tested\. The proposer’s timeout is too short.+\w\.\n$/,
     )
   })
 

@@ -130,7 +130,7 @@ function symbolOf({ verdict, untested, undecided }: ClaimReport): string {
   return untested ? '–' : VERDICT_SYMBOLS[verdict]
 }
 
-function formatVerdict(
+export function formatVerdict(
   { verdict, at, untested, because, undecided, promised }: ClaimReport,
   language: Language,
 ): string {
