@@ -19,6 +19,7 @@ export async function runCommand(
   files: Readonly<Record<string, string | Uint8Array>> = {},
   language: Io['language'] = 'en',
   defaultCommand?: Command,
+  overrides: Partial<Io> = {},
 ): Promise<CommandResult> {
   const written: Record<string, string> = {}
   let out = ''
@@ -55,6 +56,7 @@ export async function runCommand(
       for await (const chunk of chunks) written[path] += chunk
       return null
     },
+    ...overrides,
   }
   const code = await runCli(typeof args === 'string' ? args.split(' ') : args, io, defaultCommand)
   return { code, out, err, written }

@@ -210,4 +210,6 @@ export interface Model {
   workload(settings: Settings, variant: string): Workload
   /** Background requests in addition to the workload. */
   readonly requestStreams?: readonly RequestStream[]
+  /** Told how far each simulation has got, after each batch of events (µs). The command line adds it to show its progress. */
+  onAdvance?(nowUs: number, untilUs: number): void
 }

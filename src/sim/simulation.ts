@@ -93,6 +93,7 @@ export function createSimulation(
     furthest.t = Math.max(furthest.t, world.now)
     furthest.count = Math.max(furthest.count, eventCount(kernel))
     furthest.halted ||= world.halted
+    model.onAdvance?.(Math.max(0, world.now), kernel.run.until)
     return { done: world.halted || world.now >= kernel.run.until }
   }
 

@@ -22,6 +22,7 @@ import { type Io, printToStderr, UsageError } from '../io.ts'
 import { type OptionKinds, parseOptions } from '../options.ts'
 import { reserveOutputs, writeOutput } from '../outputs.ts'
 import { RUN_OPTIONS, resolveRun } from '../resolveRun.ts'
+import { createSimulationProgress, type SimulationProgress } from '../simulationProgress.ts'
 import type { InputOf, JobName, OutputOf } from '../threads/jobs.ts'
 import { createProgramPool } from '../threads/programPool.ts'
 import type { ReportJob } from '../threads/reportRun.ts'
@@ -60,17 +61,19 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { run: requestedRun, pattern, sourceEngine } = await resolveRun(options, reader, 'run')
   const expectations = options.values('expect').map((arg) => parseExpectation(arg, pattern, requestedRun.variant))
   const link = await writeLink(requestedRun, pattern)
-  const { report, limit, trace } = await simulate({ run: requestedRun, link: link.hash, sourceEngine }, pattern)
+  const { watch, showDuring } = createSimulationProgress(io)
+  const job = { run: requestedRun, link: link.hash, sourceEngine }
+  const { report, limit, trace } = await showDuring(() => simulate(job, pattern, watch))
 
   if (traceFile === '-') for (const chunk of traceChunks(trace)) io.out(chunk)
-  else if (traceFile !== undefined) await writeOutput(traceFile, traceChunks(trace), io)
-  if (json) io.out(`${JSON.stringify(report)}\n`)
-  else if (traceFile !== '-') {
-    const impact = await (requestedRun.program === undefined
-      ? reportImpact(requestedRun, pattern)
-      : runWithinTimeLimit('impact', requestedRun))
-    io.out(formatReport(report, impact, requestedRun, pattern, io.language))
+  else if (traceFile !== undefined) {
+    const write = () => writeOutput(traceFile, traceChunks(trace), io)
+    // A pipe or a device may lead to the terminal, where the progress line would mix with the trace.
+    await (io.identify(traceFile) === null ? write() : showDuring(write))
   }
+  if (json) io.out(`${JSON.stringify(report)}\n`)
+  else if (traceFile !== '-')
+    io.out(await showDuring(() => describeRun(report, requestedRun, watch(pattern), io.language)))
   for (const { text } of report.warnings ?? []) printToStderr(io, text)
   if (link.tooLong && traceFile !== '-') printToStderr(io, linkTooLongWarning)
 
@@ -81,11 +84,20 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   return code === 0 ? 2 : code
 }
 
-async function simulate(job: ReportJob, pattern: Pattern): Promise<ReportAndLimit & { trace: Iterable<TraceEvent> }> {
+async function simulate(
+  job: ReportJob,
+  pattern: Pattern,
+  watch: SimulationProgress['watch'],
+): Promise<ReportAndLimit & { trace: Iterable<TraceEvent> }> {
   const result = job.run.program === undefined ? null : await runWithinTimeLimit('reportRun', job)
   // A program is deterministic, so once it has finished on a thread, it is safe to replay it here for its trace.
-  const trace = fullTrace(job.run, (await loadRunnablePattern(job.run)) ?? pattern)
+  const trace = fullTrace(job.run, watch((await loadRunnablePattern(job.run)) ?? pattern))
   return { ...(result ?? createReport(job.run, pattern, trace, job.link, job.sourceEngine)), trace }
+}
+
+async function describeRun(report: Report, run: Run, pattern: Pattern, language: Language): Promise<string> {
+  const impact = await (run.program === undefined ? reportImpact(run, pattern) : runWithinTimeLimit('impact', run))
+  return formatReport(report, impact, run, pattern, language)
 }
 
 export async function runWithinTimeLimit<Name extends JobName>(

@@ -5,6 +5,7 @@ import { resolveSettings } from '../../pattern-api/settings.ts'
 import { type Io, printToStderr } from '../io.ts'
 import { parseOptions } from '../options.ts'
 import { RUN_OPTIONS, resolveRun } from '../resolveRun.ts'
+import { createSimulationProgress } from '../simulationProgress.ts'
 import { describeLimitOf, runWithinTimeLimit } from './run.ts'
 import { formatFinalStatus, formatImpact, formatViolation } from './whyReport.ts'
 
@@ -16,7 +17,10 @@ const NO_VIOLATION = {
 export async function why(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(args, { ...RUN_OPTIONS, json: 'flag' })
   const { run, pattern } = await resolveRun(options, io, 'why')
-  const report: Why = await (run.program === undefined ? createWhyReport(run, pattern) : runWithinTimeLimit('why', run))
+  const progress = createSimulationProgress(io)
+  const report: Why = await progress.showDuring(() =>
+    run.program === undefined ? createWhyReport(run, progress.watch(pattern)) : runWithinTimeLimit('why', run),
+  )
   const sections = report.violations.map((violation) => {
     const title = pattern.claims.find(({ id }) => id === violation.claim)?.title[io.language]
     return [`✗ ${violation.claim} · ${title}`, ...formatViolation(violation, io.language)].join('\n    ')

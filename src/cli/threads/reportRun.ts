@@ -6,6 +6,7 @@ import { fullTrace } from '../../runs/report/fullTrace.ts'
 import { createReport, type ReportAndLimit } from '../../runs/report/report.ts'
 import { loadRunnablePattern } from '../../runs/runnablePattern.ts'
 import type { Run } from '../../sim/run.ts'
+import { watchFromThread } from '../simulationProgress.ts'
 
 export interface ReportJob {
   readonly run: Run
@@ -29,5 +30,5 @@ export async function findImpact(run: Run): Promise<ImpactReport | null> {
 async function load(run: Run): Promise<Pattern> {
   const pattern = await loadRunnablePattern(run)
   if (!pattern) throw new Error(`There is no pattern ${run.pattern}.`)
-  return pattern
+  return watchFromThread(pattern)
 }

@@ -4,7 +4,6 @@ import { isFaultIn } from '../../pattern-api/faultActions.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import type { Claim } from '../../sim/claim.ts'
 import { printIntervention } from '../../sim/interventions/syntax/print.ts'
-import { BUFFERED_EVENTS_MAX } from '../../sim/limits.ts'
 import type { Run, Settings } from '../../sim/run.ts'
 import { createSimulation } from '../../sim/simulation.ts'
 import { US_PER_MS } from '../../sim/time.ts'
@@ -57,9 +56,11 @@ export interface ViolationReport {
   readonly remediesNote: LocalizedText | null
 }
 
+const BATCH_SIZE = 4096
+
 export async function reportViolations(run: Run, pattern: Pattern): Promise<Violations> {
   const simulation = createSimulation(run, pattern, resolveSettings(pattern, run.variant, run.parameters))
-  while (!simulation.advance(run.until, BUFFERED_EVENTS_MAX).done) simulation.discardTrace()
+  while (!simulation.advance(run.until, BATCH_SIZE).done) simulation.discardTrace()
   const last = simulation.trace.at(-1)
   const violated = pattern.claims.flatMap((claim) => {
     const at = simulation.verdicts().find(({ id }) => id === claim.id)?.at
