@@ -17,9 +17,9 @@ export interface RequestButton {
 
 /**
  * A few words in lower case, which follow the outcome in brackets: "owner: @n56". `accepted` replaces "succeeded" for a
- * request whose work is done later.
+ * request whose work is done later, and `sent` for one that nobody acknowledges, so that it may yet be lost or discarded.
  */
-export type RequestResult = LocalizedText | 'accepted'
+export type RequestResult = LocalizedText | 'accepted' | 'sent'
 
 export const WRITE_A_VALUE: LocalizedText = { en: 'Write a value', fr: 'Écrire une valeur' }
 

@@ -79,7 +79,7 @@ function listWays(trace: readonly TraceEvent[]): Map<number, number[]> {
 }
 
 const OUTCOME_WORDS = {
-  ok: /: (succeeded|accepted|acknowledged|partial response|failed) /,
+  ok: /: (succeeded|accepted|acknowledged|partial response|failed) |: sent$/,
   fail: /: (failed |rejected by |.+ from |not sent)/,
   unknown: /: (timed out|outcome unknown) /,
 }
@@ -156,6 +156,7 @@ test.each([
   ],
   ['distributed-cache', [], /: succeeded after \d+ ms \(price: €\d+\)$/, /\(prix\s: \d+\s€\)$/],
   ['message-queue', [], /^Send a message: accepted after/, /: requête acceptée après/],
+  ['stream-windows', [], /^Send an event.*: sent$/, /: requête envoyée$/],
   ['leader-follower', [], /: acknowledged after/, /: écriture acquittée après/],
   ['split-brain', [], /: acknowledged after .* \(ticket: \d+\)$/, /: écriture acquittée après .*\(billet/],
   [

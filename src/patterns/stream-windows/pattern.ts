@@ -1,7 +1,6 @@
 // Stream windows: an operator counts events by when they happened, and a watermark tells it when to stop waiting.
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
-import { accepted } from '../../pattern-parts/requestResults.ts'
 import { inColumns } from '../../pattern-parts/topologies.ts'
 import { type NodeName, nodeName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
@@ -33,7 +32,7 @@ export default definePattern({
   requestButton,
   claims,
   remedies,
-  describeResult: accepted,
+  describeResult: () => 'sent',
   captions,
   impact: statusRules,
   situations,

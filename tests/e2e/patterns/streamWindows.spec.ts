@@ -16,4 +16,7 @@ test('a late event updates a window that is still kept, and a later one is disca
   await main.getByRole('button', { name: /^8\ss late/ }).press('Enter')
   await lab.seek(9.9)
   await expect(picture).toHaveAccessibleName(/0–2\ss purged, 4 of 5\..* 1 in the discard tray/)
+  const request = page.getByRole('note', { name: 'Your request' })
+  await expect(request).toHaveText(/: sent$/)
+  await expect(request.locator('[data-own-mark]')).toHaveAttribute('data-own-mark', 'sent')
 })

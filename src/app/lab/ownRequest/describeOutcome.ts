@@ -1,12 +1,13 @@
 // The words of the line about the user's request: "Look up a key (54): succeeded after 540 ms (owner: n56)".
 import { markOfEnded } from '../../../impact/status/requestLog.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import type { Mark, StatusRules } from '../../../pattern-api/status.ts'
+import type { StatusRules } from '../../../pattern-api/status.ts'
 import { printValue } from '../../../sim/interventions/syntax/values.ts'
 import { describeRequest } from '../../../sim/interventions/wording/describeRequest.ts'
 import { formOf, type Wording } from '../../../sim/interventions/wording/wording.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import { resolveMentions } from '../../../text/mentions.ts'
+import type { OwnMark } from '../../../view/timeline/track/RequestMark.tsx'
 import { describeReason, describeRefusal } from './describeFailure.ts'
 import type { Ask, FollowedRequest } from './followRequest.ts'
 import { outcomeTexts } from './texts.ts'
@@ -30,24 +31,28 @@ export interface OutcomeContext {
 export function markOfFollowed(
   { operation, isRefused }: FollowedRequest,
   t: number,
-  rules: StatusRules | undefined,
-): Mark {
+  { pattern, variant, rules }: OutcomeContext,
+): OwnMark {
   if (isRefused) return 'refused'
   const completed = operation?.completed
-  return operation && completed && completed.t <= t ? markOfEnded({ ...operation, completed }, rules) : 'waiting'
+  if (!operation || !completed || completed.t > t) return 'waiting'
+  const ended = { ...operation, completed }
+  const mark = markOfEnded(ended, rules)
+  return mark === 'succeeded' && pattern.describeResult?.(ended, variant) === 'sent' ? 'sent' : mark
 }
 
 export function describeOutcome(
   request: FollowedRequest,
   t: number,
-  { pattern, variant, rules }: OutcomeContext,
+  context: OutcomeContext,
   wording: Wording,
 ): string {
+  const { pattern, variant } = context
   const { lang } = wording
   const texts = outcomeTexts[lang]
-  const mark = markOfFollowed(request, t, rules)
+  const mark = markOfFollowed(request, t, context)
   const { operation } = request
-  if (mark === 'refused') return texts.refused
+  if (mark === 'refused' || mark === 'sent') return texts[mark]
   if (mark === 'waiting' || !operation?.completed) return texts.waiting
   const { completed } = operation
   const us = completed.t - operation.invoked
@@ -59,7 +64,7 @@ export function describeOutcome(
   if (mark !== 'succeeded') return phrase(texts[mark])
   const ended = { ...operation, completed }
   const result = pattern.describeResult?.(ended, variant)
-  if (result === 'accepted') return phrase(texts.accepted)
+  if (typeof result === 'string') return phrase(texts[result])
   const outcome = pattern.acknowledgesWrite?.(ended) ? texts.acknowledged : texts.succeeded
   return phrase(outcome, result && resolveMentions(result, wording)[lang])
 }

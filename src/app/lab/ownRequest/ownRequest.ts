@@ -1,10 +1,10 @@
 // The latest request that the user has sent by the playhead. The line, the marks and the halos all follow this one.
-import type { Mark } from '../../../pattern-api/status.ts'
 import { newInterventions } from '../../../session/edits.ts'
 import { openedRunOf } from '../../../session/origin.ts'
 import type { SessionState } from '../../../session/state.ts'
 import { recording, useSession } from '../../../session/store.ts'
 import type { OwnMessagesAt } from '../../../view/frame.ts'
+import type { OwnMark } from '../../../view/timeline/track/RequestMark.tsx'
 import { useAtPlayhead } from '../../display/playback/useFrame.ts'
 import { markOfFollowed, type OutcomeContext } from './describeOutcome.ts'
 import { type Ask, createRequestFollower, type FollowedRequest } from './followRequest.ts'
@@ -57,8 +57,8 @@ export function useOwnRequest<T>(select: (request: OwnRequest, t: number) => T):
   })
 }
 
-export function useOwnMark(): { readonly line: Ask; readonly mark: Mark } | undefined {
+export function useOwnMark(): { readonly line: Ask; readonly mark: OwnMark } | undefined {
   const line = useOwnRequest((request) => request.line)
-  const mark = useOwnRequest(({ followed, context }, t) => markOfFollowed(followed, t, context.rules))
+  const mark = useOwnRequest(({ followed, context }, t) => markOfFollowed(followed, t, context))
   return line && mark && { line, mark }
 }

@@ -4,8 +4,12 @@ import type { Mark } from '../../../pattern-api/status.ts'
 import { Icon, type IconName } from '../../icons.tsx'
 import styles from './RequestMark.module.css'
 
-const ICONS: Readonly<Record<Mark, IconName>> = {
+/** `sent` is a success that says nothing of what became of the request. */
+export type OwnMark = Mark | 'sent'
+
+const ICONS: Readonly<Record<OwnMark, IconName>> = {
   waiting: 'more',
+  sent: 'arrowRight',
   succeeded: 'check',
   partial: 'minus',
   failed: 'cross',
@@ -14,7 +18,7 @@ const ICONS: Readonly<Record<Mark, IconName>> = {
 }
 
 /** `at` puts its centre there, in its positioned parent. */
-export function RequestMark({ mark, at }: { readonly mark: Mark; readonly at?: CSSProperties }): ReactNode {
+export function RequestMark({ mark, at }: { readonly mark: OwnMark; readonly at?: CSSProperties }): ReactNode {
   return (
     <span className={styles.mark} data-own-mark={mark} data-placed={at !== undefined} style={at}>
       <Icon name={ICONS[mark]} />

@@ -1,12 +1,11 @@
 // The body of the folded timeline: a track for each run, with a dot for each scripted request or operator action.
-import type { Mark } from '../../../pattern-api/status.ts'
 import { type Intervention, startTime } from '../../../sim/intervention.ts'
 import { categoryOf, isRequestOrAction } from '../../../sim/interventionCategory.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import type { FrameSource } from '../../frame.ts'
 import type { TimelineBody } from '../body.ts'
 import { type TimeScale, xOf } from '../timeScale.ts'
-import { RequestMark } from './RequestMark.tsx'
+import { type OwnMark, RequestMark } from './RequestMark.tsx'
 import styles from './Track.module.css'
 import { Track, type TrackRun } from './Track.tsx'
 import { heightOf, middleOf, TRACK_ROOM, type TrackShape } from './trackPaths.ts'
@@ -47,7 +46,7 @@ interface Options {
   readonly needsWords?: boolean
   readonly interventions: readonly Intervention[]
   /** The user's latest request, which stands out on the first track. `t` is when it was sent (µs). */
-  readonly ownRequest?: { readonly t: number; readonly mark: Mark } | undefined
+  readonly ownRequest?: { readonly t: number; readonly mark: OwnMark } | undefined
   /** The width of the whole timeline, in px. */
   readonly width: number
   /** A request that has taken this long (µs) has the tallest mark. */
