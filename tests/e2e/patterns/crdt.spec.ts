@@ -37,6 +37,12 @@ test('text typed during a partition merges, refuses to grow too long, and surviv
   await expect(field('Cleo')).toHaveValue(merged)
   await lab.seek(0.5)
   await expect(field('Ben')).toHaveValue('cat')
+
+  await main.getByRole('button', { name: 'Disconnect (Ann)' }).click()
+  await lab.seek(0.7)
+  await main.getByRole('button', { name: 'Disconnect (Ben)' }).click()
+  await lab.seek(0.9)
+  await expect(main.getByRole('button', { name: /^Reconnect/ })).toHaveText(Array(3).fill('Reconnect all'))
 })
 
 test('the caret stays in place when one merge changes the text on both sides of it @exhaustive', async ({ page }) => {

@@ -15,6 +15,8 @@ const TEXTS = {
   placeholder: { en: 'Type here', fr: 'Écrivez ici' },
   disconnect: { en: 'Disconnect', fr: 'Déconnecter' },
   reconnect: { en: 'Reconnect', fr: 'Reconnecter' },
+  /** A button has no room for “Tout reconnecter”. */
+  reconnectAll: { en: 'Reconnect all', fr: 'Tout relier' },
 }
 
 function fieldOf({ folded, lang, nameOf }: Props, client: string): PictureField {
@@ -43,15 +45,17 @@ function fieldOf({ folded, lang, nameOf }: Props, client: string): PictureField 
 }
 
 function buttonOf({ faults, lang, nameOf }: Props, editor: string): PictureButton {
-  const others = EDITORS.filter((other) => other !== editor)
-  const isAlone = others.every((other) => findBarrier(faults, editor, other) === 'partition')
-  const text = TEXTS[isAlone ? 'reconnect' : 'disconnect'][lang]
-  // Once two of the three editors are offline, the third is alone too.
-  const groups = faults.partition ? EDITORS.map((id) => [id]) : [[editor], others]
+  const othersOf = (id: string) => EDITORS.filter((other) => other !== id)
+  const alone = EDITORS.filter((id) => othersOf(id).every((other) => findBarrier(faults, id, other) === 'partition'))
+  const isAlone = alone.includes(editor)
+  // Once two of the three editors are offline, the third is alone too, and healing the partition reconnects them all.
+  const isForAll = isAlone && alone.length > 1
+  const text = TEXTS[isForAll ? 'reconnectAll' : isAlone ? 'reconnect' : 'disconnect'][lang]
+  const groups = faults.partition ? EDITORS.map((id) => [id]) : [[editor], othersOf(editor)]
   return {
     id: `button ${editor}`,
     text,
-    label: `${text} (${nameOf(editor)})`,
+    label: isForAll ? text : `${text} (${nameOf(editor)})`,
     intervention: (at) => (isAlone ? { kind: 'heal', at } : { kind: 'partition', groups, at }),
   }
 }
