@@ -20,8 +20,8 @@ async function openTab() {
     ...drafts,
     preferences: (await import('./preferences.ts')).usePreferences.getState,
     draft: () => drafts.readDraft(EXERCISE),
-    write(text: string) {
-      drafts.saveDraft(EXERCISE, text, shownText)
+    write(text: string, { isReplacement = false } = {}) {
+      drafts.saveDraft(EXERCISE, text, shownText, isReplacement)
       shownText = drafts.readDraft(EXERCISE)?.text ?? ''
     },
   }
@@ -42,6 +42,30 @@ describe('a draft', () => {
     expect(await draftInNewTab()).toMatchObject({ text: 'template ', otherVersions: ['better answer'] })
     first.deleteVersions(EXERCISE, ['better answer'])
     expect(await draftInNewTab()).toMatchObject({ text: 'template ', otherVersions: [] })
+  })
+
+  test('that was replaced, even several times, is kept until the learner writes again', async () => {
+    const tab = await openTab()
+    tab.write('answer')
+    for (const text of ['template', 'template', 'modèle', 'shared']) {
+      tab.write(text, { isReplacement: true })
+      expect(await draftInNewTab()).toMatchObject({ text, replaced: 'answer' })
+    }
+    tab.write('shared, and edited')
+    expect((await draftInNewTab())?.replaced).toBeUndefined()
+  })
+
+  test('that was replaced becomes another version when the learner switches to one', async () => {
+    const tab = await openTab()
+    tab.write('answer')
+    tab.addVersions(EXERCISE, ['other'])
+    tab.write('template', { isReplacement: true })
+    tab.switchToVersion(EXERCISE, 'other')
+    expect(await draftInNewTab()).toMatchObject({
+      text: 'other',
+      otherVersions: ['answer', 'template'],
+      replaced: undefined,
+    })
   })
 
   test('is not changed by a tab that runs or goes back to an older text', async () => {

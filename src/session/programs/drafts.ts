@@ -12,6 +12,8 @@ export interface Draft {
   readonly lastRun: string
   /** Texts that conflicted with `text`, or that shared code displaced. They are kept until the learner deletes them. */
   readonly otherVersions: readonly string[]
+  /** What the learner had written before `text` replaced it as a whole, as a reset does. It is kept until they write again. */
+  readonly replaced?: string | undefined
 }
 
 const storedDraft = createStoredValues('faultline.draft.', () =>
@@ -19,9 +21,14 @@ const storedDraft = createStoredValues('faultline.draft.', () =>
 )
 
 /** The first format had no `otherVersions`. */
-function parseDraft({ text, lastRun, otherVersions = [] }: Fields): Draft | null {
+function parseDraft({ text, lastRun, otherVersions = [], replaced }: Fields): Draft | null {
   if (typeof text !== 'string' || typeof lastRun !== 'string' || !Array.isArray(otherVersions)) return null
-  return { text, lastRun, otherVersions: otherVersions.filter((version) => typeof version === 'string') }
+  return {
+    text,
+    lastRun,
+    otherVersions: otherVersions.filter((version) => typeof version === 'string'),
+    replaced: typeof replaced === 'string' ? replaced : undefined,
+  }
 }
 
 /** Unsaved code stays in the editor, and the other tab's latest text becomes another version. */
@@ -67,13 +74,16 @@ export function openDraft(exercise: string, template: string): string {
 
 /**
  * Replaces `shownText`, the draft as this tab last saw it, with `text`. If another tab has changed the draft since, its
- * text stays, and `text` becomes another version.
+ * text stays, and `text` becomes another version. `keepsReplaced` is for a text that the learner has not just written.
  */
-export function saveDraft(exercise: string, text: string, shownText: string | null): void {
+export function saveDraft(exercise: string, text: string, shownText: string | null, keepsReplaced = false): void {
   updateDraft(exercise, (draft) => {
     if (!draft) return newDraft(text)
-    if (draft.text === shownText) return withVersions({ ...draft, text }, draft.otherVersions)
-    return text === shownText ? draft : withVersions(draft, [text, ...draft.otherVersions])
+    if (draft.text !== shownText)
+      return text === shownText ? draft : withVersions(draft, [text, ...draft.otherVersions])
+    // After several replacements in a row, only the first has displaced the learner's own code.
+    const replaced = [draft.replaced, draft.text].find((code) => keepsReplaced && code !== undefined && code !== text)
+    return withVersions({ ...draft, text, replaced }, draft.otherVersions)
   })
 }
 
@@ -81,12 +91,13 @@ export function recordLastRun(exercise: string, program: string): void {
   updateDraft(exercise, (draft) => (draft?.text === program ? { ...draft, lastRun: program } : draft))
 }
 
-/** Makes `version` the draft, and keeps the current text as the last of the other versions. */
+/** Makes `version` the draft, and keeps the current text, and any that it replaced, as the last of the other versions. */
 export function switchToVersion(exercise: string, version: string): void {
-  updateDraft(
-    exercise,
-    (draft) => draft && withVersions({ ...draft, text: version }, [...draft.otherVersions, draft.text]),
-  )
+  updateDraft(exercise, (draft) => {
+    if (!draft) return null
+    const { text, lastRun, otherVersions, replaced = text } = draft
+    return withVersions({ text: version, lastRun, otherVersions }, [...otherVersions, replaced, text])
+  })
 }
 
 /** If there is no draft, the first version becomes its text. */

@@ -80,7 +80,9 @@ test('a learner goes from the template to a passing answer, which survives a rel
 
   await button(texts.reset).dblclick()
   await expect(code).toContainText('TODO')
+  await page.reload()
   await button(texts.restoreDraft).click()
+  await expect(button(texts.restoreDraft)).toBeHidden()
   await code.press('ControlOrMeta+Home')
   await page.keyboard.type('/* last words */')
   await page.reload()

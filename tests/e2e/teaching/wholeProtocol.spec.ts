@@ -55,6 +55,9 @@ test('the blank page follows the workload, and keeps the learner’s code and ch
   await nodes.selectOption('5')
   await expect(lab.pictureParts.getByRole('button', { name: /^n5,/ })).toBeVisible()
 
+  await button(texts.reset).click()
+  await page.reload()
+  await button(texts.restoreDraft).click()
   await page.reload()
   await expect(code).toContainText('// mine')
   await page.goto('./#/?plan=exercises')

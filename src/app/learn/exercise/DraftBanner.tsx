@@ -29,7 +29,7 @@ export function DraftBanner({ program, template }: { readonly program: string; r
           {action(draft === null ? texts.startFromTemplate : texts.backToDraft, () => replaceDraft(draft ?? template))}
         </div>
       )}
-      {replacedDraft !== null && (
+      {isOwn && replacedDraft !== null && (
         <p className={css.banner}>
           {texts.wasReplaced} {action(texts.restoreDraft, () => replaceDraft(replacedDraft, { canUndo: false }))}
         </p>

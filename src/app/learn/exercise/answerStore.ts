@@ -33,7 +33,7 @@ interface AnswerState {
   readonly isOwn: boolean
   /** False if the browser refused to store the draft. */
   readonly isSaved: boolean
-  /** The draft that was just replaced as a whole, until the learner types again. */
+  /** The draft that was replaced as a whole, until the learner types again. */
   readonly replacedDraft: string | null
 }
 
@@ -65,23 +65,21 @@ const openExerciseId = () => useSession.getState().run?.exercise
 
 export function editDraft(text: string, hasSyntaxError = false): void {
   const id = openExerciseId()
-  if (id === undefined || !saveText(id, text)) return
+  if (id === undefined || !saveText(id, text, false)) return
   if (isDraftSaved(id)) persistStorage()
   clearTimeout(pauseTimer)
   pauseTimer = setTimeout(runDraft, hasSyntaxError ? PAUSE_AFTER_SYNTAX_ERROR_MS : PAUSE_MS)
 }
 
+/** With `canUndo`, the learner's code can be restored until they type again. */
 export function replaceDraft(text: string, { canUndo = true } = {}): void {
   const id = openExerciseId()
   if (id === undefined) return
-  const { draft, replacedDraft } = useAnswer.getState()
-  // Resetting the code twice must still offer the draft that the first reset replaced.
-  const before = draft === text ? replacedDraft : draft
-  const isReplaced = saveText(id, text)
-  recordLastRun(id, text)
+  // This comes first, so that the blank page sees which draft a shared program replaces.
   useAnswer.setState({ isOwn: true })
+  saveText(id, text, canUndo)
+  recordLastRun(id, text)
   runDraft()
-  useAnswer.setState({ replacedDraft: isReplaced && canUndo ? before : null })
   if (useSession.getState().status === 'unapproved') approveAndPlay()
 }
 
@@ -92,8 +90,8 @@ export function replaceDraft(text: string, { canUndo = true } = {}): void {
 export function bringOwnCode(code: string, template: LocalizedText): void {
   // A draft that has not run yet would otherwise take the place of the code.
   runDraft()
-  const { draft } = useAnswer.getState()
-  if (draft === null || isTemplate(draft, template)) return replaceDraft(code, { canUndo: false })
+  const { draft, replacedDraft } = useAnswer.getState()
+  if (draft === null || isTemplate(draft, template)) return replaceDraft(code, { canUndo: replacedDraft !== null })
   if (code.length > PROGRAM_LENGTH_MAX) return useSession.getState().showToast(PROGRAM_TOO_LONG)
   approveProgram(code)
   useSession.getState().setProgram(code)
@@ -113,24 +111,23 @@ export function deleteOtherVersions(): void {
 }
 
 /** Returns false if the text did not become the draft, because another tab had changed the draft first. */
-function saveText(id: string, text: string): boolean {
+function saveText(id: string, text: string, keepsReplaced: boolean): boolean {
   const { draft, revision } = useAnswer.getState()
-  saveDraft(id, text, draft)
+  saveDraft(id, text, draft, keepsReplaced)
   editedExercises.add(id)
   shownDrafts.set(id, { draft: text, revision })
-  useAnswer.setState({ replacedDraft: null })
   followStorage()
   return useAnswer.getState().draft === text
 }
 
 /** Shows the stored draft. Returns true if its text is new to this tab. */
 function showDraft(id: string): boolean {
-  const { text: draft = null, otherVersions = [] } = readDraft(id) ?? {}
+  const { text: draft = null, otherVersions = [], replaced: replacedDraft = null } = readDraft(id) ?? {}
   const shown = shownDrafts.get(id) ?? { draft, revision: 0 }
   const isNew = draft !== shown.draft
   const revision = isNew ? shown.revision + 1 : shown.revision
   shownDrafts.set(id, { draft, revision })
-  useAnswer.setState({ draft, revision, otherVersions, isSaved: isDraftSaved(id) })
+  useAnswer.setState({ draft, revision, otherVersions, replacedDraft, isSaved: isDraftSaved(id) })
   return isNew
 }
 
@@ -141,7 +138,6 @@ export function followStorage(): void {
   // If storage was cleared, the editor has the only copy. The next keystroke saves it again.
   if (draft !== null && readDraft(id) === null) return useAnswer.setState({ isSaved: false })
   if (!showDraft(id)) return
-  useAnswer.setState({ replacedDraft: null })
   clearTimeout(pauseTimer)
   pauseTimer = setTimeout(() => requestAnimationFrame(runFollowedDraft), PAUSE_MS)
 }
@@ -204,7 +200,7 @@ function followRun(run: Run | null): void {
   if (run?.exercise === undefined) return
   const isOwn = isOwnProgram(run)
   showDraft(run.exercise)
-  useAnswer.setState({ isOwn, replacedDraft: null })
+  useAnswer.setState({ isOwn })
   // After a reload during typing, the draft is ahead of the restored run.
   if (isOwn) pauseTimer = setTimeout(runDraft)
 }

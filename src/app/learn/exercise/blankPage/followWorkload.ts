@@ -39,7 +39,7 @@ function followWorkload(replaced: string | null = null): void {
   followStorage()
 }
 
-/** Keeps code that has just been replaced, since the offer to restore it does not last. */
+/** Keeps code that has just been replaced, since the offer to restore it ends with a change of workload. */
 function keepReplacedCode(code: string): void {
   const { run, exercise } = useSession.getState()
   if (run && exercise && !isGraded(exercise))
@@ -53,7 +53,7 @@ followSoon()
 useSession.subscribe(({ run }, before) => {
   if (run?.variant !== before.run?.variant || run?.parameters !== before.run?.parameters) followSoon()
 })
-useAnswer.subscribe(({ isOwn, replacedDraft }, before) => {
+useAnswer.subscribe(({ isOwn, draft, replacedDraft }, before) => {
   if (replacedDraft !== null && replacedDraft !== before.replacedDraft) keepReplacedCode(replacedDraft)
-  if (isOwn && !before.isOwn) queueMicrotask(() => followWorkload(useAnswer.getState().replacedDraft))
+  if (isOwn && !before.isOwn) queueMicrotask(() => followWorkload(useAnswer.getState().draft === draft ? null : draft))
 })
