@@ -50,6 +50,18 @@ test('a dropped Compose file is previewed, and its guesses stay marked until the
   await page.mouse.move(5, 5)
   await page.mouse.up()
   await expect(source).toHaveValue(/pdf:$/)
+  for (const close of [
+    () => page.mouse.click(5, 5),
+    () => page.keyboard.press('Escape'),
+    () => button(page, 'Close').click(),
+  ]) {
+    await close()
+    await expect(source).toHaveCount(0)
+    await button(page, 'Import').click()
+    await expect(source).toHaveValue(/pdf:$/)
+    await expect(page.getByRole('combobox', { name: 'Kind of stock' })).toHaveValue('database')
+    await expect(keep).toBeChecked()
+  }
   await button(page, 'Open the design').click()
 
   await page.getByRole('group', { name: /^shop\W+2/ }).click()
@@ -78,6 +90,11 @@ test('a dropped Compose file is previewed, and its guesses stay marked until the
   await button(dialog, labels.exports.open).click()
   const image = await download(button(dialog, labels.exports.saveFormat(labels.exports.titles.svg)))
   expect(image.text).toMatch(/<svg.*stock/s)
+
+  await page.keyboard.press('Escape')
+  await page.getByRole('banner').getByRole('link', { name: 'Designer' }).click()
+  await button(page, 'Import').click()
+  await expect(source).toHaveValue('')
 })
 
 test('text is imported by pasting it, by choosing a file, and from the Open dialog @exhaustive', async ({ page }) => {

@@ -18,7 +18,7 @@ import { keepOpenDesign } from '../saved/autosave.ts'
 import { openInBuilder } from '../state/currentDesign.ts'
 import css from './Import.module.css'
 import { ImportPreview } from './ImportPreview.tsx'
-import { editImport, openImport, useImportSource } from './importSource.ts'
+import { clearImport, editImport, openImport, useImportSource } from './importSource.ts'
 import { exchangeTexts } from './texts.ts'
 import { useImport } from './useImport.ts'
 
@@ -122,5 +122,6 @@ async function open(design: Design): Promise<void> {
   const why = await openInBuilder(writeDesign(design))
   if (why) return useSession.getState().showNotice(why)
   closeDialog()
+  clearImport()
   keepOpenDesign()
 }

@@ -1,7 +1,7 @@
-// The text in the Import dialog. A Compose file may hold secrets, so it is kept only in memory, while the dialog is open.
+// The text in the Import dialog. A Compose file may hold secrets, so it is kept only in memory, until its design is opened.
 import { create } from 'zustand'
 import type { ImportChoices } from '../../../designer/exchange/importDesign.ts'
-import { openDialog, useUiStore } from '../../ui/state/uiStore.ts'
+import { openDialog } from '../../ui/state/uiStore.ts'
 
 export interface ImportSource extends Required<ImportChoices> {
   readonly text: string
@@ -15,6 +15,8 @@ export function openImport(text: string): void {
   openDialog('importDesign')
   useImportSource.setState({ ...EMPTY, text })
 }
+
+export const clearImport = (): void => useImportSource.setState(EMPTY)
 
 /** The user's corrections follow the components' ids, so they outlast an edit. Another file may reuse ids such as `A`. */
 export function editImport(text: string): void {
@@ -32,7 +34,3 @@ function isSameFile(before: string, after: string): boolean {
 }
 
 const statementsOf = (text: string): Set<string> => new Set(text.match(/[^\s;,][^\n;,]*/g))
-
-useUiStore.subscribe(({ dialog }, before) => {
-  if (before.dialog === 'importDesign' && dialog !== before.dialog) useImportSource.setState(EMPTY)
-})
