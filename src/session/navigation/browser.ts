@@ -1,4 +1,4 @@
-// The browser APIs that the router needs (URL, history and storage), behind an interface that tests can fake. Storage
+// The browser APIs that the router needs (URL, history, storage and focus), behind an interface that tests can fake. Storage
 // may be unavailable, as in some private windows; that is not an error.
 import { keysWithPrefix, readStored, removeStored, writeStored } from '../persistence/storage.ts'
 
@@ -23,7 +23,12 @@ export interface Browser {
   /** Reads the deferred session: one that a version of the app could not open, and set aside for a version that can. */
   readDeferred(): string | null
   writeDeferred(text: string | null): void
+  /** Has what is being typed applied to the open run, before that run is left. */
+  commitTyping(): void
 }
+
+/** The window's event for a form that only applies its text when it closes. */
+export const COMMIT_TYPING = 'faultline.commitTyping'
 
 const LAST_KEY = 'faultline.last'
 const DEFERRED_KEY = 'faultline.aside'
@@ -57,6 +62,11 @@ export const browser: Browser = {
   },
   readDeferred: () => readStored(DEFERRED_KEY),
   writeDeferred: (text) => (text === null ? removeStored(DEFERRED_KEY) : void writeStored(DEFERRED_KEY, text)),
+  commitTyping() {
+    // Several fields only apply their text when they lose the focus.
+    if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur()
+    dispatchEvent(new Event(COMMIT_TYPING))
+  },
 }
 
 /** An embed neither restores nor saves a session. It adds no history entry, since Back belongs to the page around it. */

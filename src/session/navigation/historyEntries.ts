@@ -31,8 +31,8 @@ export interface HistoryEntries {
   /** Returns the latest session that this page has saved with a run of this pattern. */
   savedFor(patternId: string): string | undefined
   /**
-   * Call when the user navigates away. Saves the session under its old entry, and cancels the opening of any run that
-   * is still loading.
+   * Call when the user navigates away. Saves the session under its old entry, with what was being typed, and cancels
+   * the opening of any run that is still loading.
    */
   leave(): void
   /** Attaches the open run to the entry that the user navigated to. */
@@ -125,6 +125,8 @@ export function createHistoryEntries({ session, playback, browser, debounce }: H
     save,
     savedFor: (patternId) => savedByPattern.get(patternId),
     leave() {
+      // The address has already changed, so the edit of a private run, which has no link, would pass for the user's own work.
+      if (link !== '') browser.commitTyping()
       syncUrlAndSave()
       activeId = null
       store.getState().cancelOpen()

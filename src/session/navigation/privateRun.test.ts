@@ -1,5 +1,5 @@
 // Tests that a student's run, which a teacher replays, reaches neither the URL nor a saved session.
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { defaultRun } from '../../pattern-api/initialRuns.ts'
 import { toyPattern } from '../../pattern-parts/testing/toyPattern.ts'
 import { createFakeWorkers } from '../../worker/fakeWorkers.ts'
@@ -47,6 +47,15 @@ test('a private run is not stored when it is edited, reopened, or stays open aft
   expect(browser.hash()).toBe(PRIVATE_RUN_HASH)
   expect(browser.last).toBeNull()
   expect(stored()).not.toContain(String(STUDENT_SEED))
+})
+
+test('leaving a private run does not apply what was being typed, which would save a student’s design', async () => {
+  const { browser, go } = await replayStudentRun()
+  const commitTyping = vi.spyOn(browser, 'commitTyping')
+  await go('#/toy?seed=42')
+  expect(commitTyping).not.toHaveBeenCalled()
+  await go(MARKING_LINK)
+  expect(commitTyping).toHaveBeenCalledOnce()
 })
 
 test('a link opened afterwards is saved as usual, and Back leads to the marking page', async () => {

@@ -306,8 +306,7 @@ export function startRouter(): void {
     if (document.visibilityState === 'hidden') router.save()
   })
   addEventListener('beforeunload', () => {
-    // Several fields only apply their text when they lose the focus.
-    if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur()
+    browser.commitTyping()
     clearTimeout(timer)
     router.save()
     if (!isEmbedded) rememberEntry()

@@ -51,6 +51,7 @@ export function createFakeBrowser(hash: string, last: string | null) {
     writeDeferred(text: string | null) {
       browser.deferred = text
     },
+    commitTyping() {},
   }
   return browser
 }

@@ -74,6 +74,13 @@ test('a template is saved once it is edited, and stays one design through a relo
   await expect(name).toHaveValue('Still typing')
   await goHome(page)
   await expect(savedCards(page)).toContainText(['Still typing'])
+
+  await openSaved(page)
+  await name.fill('Going back')
+  await page.goBack()
+  await expect(savedCards(page)).toContainText(['Going back'])
+  await page.goForward()
+  await expect(name).toHaveValue('Going back')
 })
 
 test('an interview template opens with its note, which outlasts an edit and a reload @exhaustive', async ({ page }) => {

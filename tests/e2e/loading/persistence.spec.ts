@@ -1,5 +1,6 @@
 // The user's work survives a reload, Back and Forward, a new tab, and an upgrade from an earlier version.
 import type { Page } from '@playwright/test'
+import { faultTexts } from '../../../src/app/lab/faults/texts.ts'
 import state1_0_0 from '../../compat/browserState/1.0.0.json' with { type: 'json' }
 import state621ecaa from '../../compat/browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from '../../compat/browserState/7432dbdd.json' with { type: 'json' }
@@ -81,6 +82,49 @@ test('Back and Forward restore each run as it was left', async ({ page }) => {
   await page.reload()
   await page.goBack()
   await expectBranchesRestored(lab)
+})
+
+test('what is being typed survives Back, a reload, and a dialog that is dismissed', async ({ page }) => {
+  const { dialog, labels, timeline, ...lab } = labOf(page)
+  const texts = faultTexts.en
+  const line = dialog.getByRole('textbox', { name: texts.line(1) })
+  const script = dialog.getByRole('textbox', { name: texts.script })
+  async function goBackAndReturn(): Promise<void> {
+    await page.goBack()
+    await expect(page).toHaveTitle(/Saga/)
+    await page.goForward()
+    await expect(page).toHaveTitle(/Leader/)
+  }
+  await lab.open('#/saga?seed=3')
+  await lab.open(`${RUN}&do=crash+n1+at+1s`)
+  await lab.pause()
+
+  for (const [text, leave] of [
+    ['Before Back', goBackAndReturn],
+    ['Before a reload', () => page.reload()],
+  ] as const) {
+    await page.keyboard.press('n')
+    await dialog.getByRole('textbox', { name: labels.notes.textLabel }).fill(text)
+    await leave()
+    await expect(timeline.getByRole('button', { name: text })).toHaveCount(1)
+  }
+
+  await page.keyboard.press('f')
+  await line.fill('crash n2 at 2s')
+  await goBackAndReturn()
+  await expect(line).toHaveValue('crash n2 at 2s')
+  await line.fill('crash n3 at 3s')
+  // This is what Back does to a dialog on Android.
+  await dialog.evaluate((element: HTMLDialogElement) => element.dispatchEvent(new Event('cancel')))
+  await expect(lab.marker('crash n3 at 3s')).toBeVisible()
+
+  await page.keyboard.press('f')
+  await dialog.getByRole('radio', { name: texts.asText }).check({ force: true })
+  await script.fill('crash n4 at 4s')
+  await page.mouse.click(5, 5)
+  await expect(dialog).toHaveCount(0)
+  await page.keyboard.press('f')
+  await expect(script).toHaveValue('crash n4 at 4s')
 })
 
 test('a new tab starts with the last run, and each tab then keeps its own @exhaustive', async ({ page, context }) => {

@@ -15,6 +15,7 @@ import css from './Faults.module.css'
 import { ScriptEditor } from './ScriptEditor.tsx'
 import { type LineSyntax, lineSyntaxOf } from './script.ts'
 import { faultTexts } from './texts.ts'
+import { readUnappliedScript } from './unappliedScript.ts'
 
 interface Props {
   readonly run: Run
@@ -23,11 +24,12 @@ interface Props {
 
 export function FaultsDialog({ run, pattern }: Props) {
   const texts = useTexts(faultTexts)
-  const [mode, setMode] = useState<'list' | 'text'>('list')
   const lang = usePreferences((preferences) => preferences.lang)
   const exampleNode = useSession(({ topology }) => topology?.nodes[0]?.id ?? 'n1')
   const syntax = useMemo(() => lineSyntaxOf(run, pattern, lang), [run, pattern, lang])
   const lines = useMemo(() => run.interventions.map(syntax.format), [run, syntax])
+  const script = lines.join('\n')
+  const [mode, setMode] = useState<'list' | 'text'>(readUnappliedScript(script) === undefined ? 'list' : 'text')
   return (
     <Dialog title={texts.title} width="wide" onClose={closeDialog}>
       <p className={css.help}>{texts.help(exampleNode)}</p>
@@ -41,10 +43,10 @@ export function FaultsDialog({ run, pattern }: Props) {
           ]}
           onChange={setMode}
         />
-        <CopyButton text={lines.join('\n')} title={texts.copyAll} disabled={lines.length === 0} />
+        <CopyButton text={script} title={texts.copyAll} disabled={lines.length === 0} />
       </div>
       {mode === 'text' ? (
-        <ScriptEditor run={run} pattern={pattern} initialScript={lines.join('\n')} />
+        <ScriptEditor run={run} pattern={pattern} initialScript={script} />
       ) : (
         <>
           {lines.length === 0 && <p className={css.empty}>{texts.empty}</p>}

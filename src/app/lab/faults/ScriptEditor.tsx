@@ -13,6 +13,7 @@ import css from './Faults.module.css'
 import { LineErrorMessage } from './LineErrorMessage.tsx'
 import { countRemoved, isAllInvalid, type LineError, type ValidatedScript, validateScript } from './script.ts'
 import { faultTexts } from './texts.ts'
+import { forgetUnappliedScript, keepUnappliedScript, readUnappliedScript } from './unappliedScript.ts'
 
 interface Props {
   readonly run: Run
@@ -26,7 +27,7 @@ const MAX_ERRORS_SHOWN = 50
 export function ScriptEditor({ run, pattern, initialScript }: Props) {
   const lang = usePreferences((preferences) => preferences.lang)
   const texts = useTexts(faultTexts)
-  const [script, setScript] = useState(initialScript)
+  const [script, setScript] = useState(readUnappliedScript(initialScript) ?? initialScript)
   const [result, setResult] = useState<(ValidatedScript & { readonly removed: number }) | null>(null)
   const firstError = useReveal<HTMLLIElement>(result)
 
@@ -35,6 +36,7 @@ export function ScriptEditor({ run, pattern, initialScript }: Props) {
     setScript(text)
     setResult({ ...validated, removed: countRemoved(validated, run) })
     if (isAllInvalid(validated)) return
+    forgetUnappliedScript()
     reportProblems(
       useSession.getState().applyEdit((current) => ({ ...current, interventions: validated.interventions })),
     )
@@ -53,7 +55,10 @@ export function ScriptEditor({ run, pattern, initialScript }: Props) {
         rows={Math.min(14, Math.max(6, script.split('\n').length + 1))}
         spellCheck={false}
         value={script}
-        onChange={(event) => setScript(event.target.value)}
+        onChange={({ target }) => {
+          setScript(target.value)
+          keepUnappliedScript(initialScript, target.value)
+        }}
       />
       <div className={css.bar}>
         <button type="button" className={controls.primary} onClick={() => apply(script)}>

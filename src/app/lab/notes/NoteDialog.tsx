@@ -1,6 +1,7 @@
-// The dialog for editing a note. There is no cancel action: closing the dialog saves the text.
-import { useState } from 'react'
+// The dialog for editing a note. There is no cancel action: closing the dialog, or leaving the run, saves the text.
+import { useEffect, useState } from 'react'
 import { NOTE_TEXT_MAX } from '../../../runs/reading/notes.ts'
+import { COMMIT_TYPING } from '../../../session/navigation/browser.ts'
 import { playhead } from '../../../session/playback/playback.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Icon } from '../../../view/icons.tsx'
@@ -33,6 +34,10 @@ export function NoteDialog({ run, index, newAtUs, onClose = closeDialog }: Props
     if (index !== null) setNoteText(index, text)
     else if (text !== '' && at !== undefined) addNote({ at, text })
   }
+  useEffect(() => {
+    addEventListener(COMMIT_TYPING, saveAndClose)
+    return () => removeEventListener(COMMIT_TYPING, saveAndClose)
+  })
   return (
     <Dialog title={at === undefined ? m.notes.wholeRun : m.notes.at(at)} width="narrow" onClose={saveAndClose}>
       <div className={css.form}>

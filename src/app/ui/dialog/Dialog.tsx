@@ -34,9 +34,10 @@ export function Dialog({ title, width = 'medium', header, showsStage = false, ch
     return () => element?.close()
   }, [])
 
-  // `onClose` cannot wait for the close event, which comes later: it would dismiss a notice raised in between. The
-  // dialog is closed first, so that a field that still has the focus commits its text.
+  // `onClose` cannot wait for the close event, which comes later: it would dismiss a notice raised in between. A
+  // field that still has the focus loses it first, so that it commits its text.
   const close = () => {
+    dialog.current?.querySelector<HTMLElement>('input:focus')?.blur()
     dialog.current?.close()
     onClose()
   }
@@ -49,7 +50,7 @@ export function Dialog({ title, width = 'medium', header, showsStage = false, ch
   const handleCancel = (event: SyntheticEvent) => {
     if (event.target !== dialog.current) return
     event.preventDefault()
-    onClose()
+    close()
   }
   // The content fills the dialog, so the dialog element itself stands for the backdrop. It also gets the click that ends a
   // drag from the content to the backdrop, as when text is selected.
