@@ -258,3 +258,14 @@ test.each([
   const files = { 'a.txt': SOLUTION, 'empty.txt': '\n', 'a.xlsx': 'PK\x03\x04\x14\0' }
   expect(await runCommand(line, files)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(message) })
 })
+
+test('on a terminal, each count of the progress line says what it counts', { tags: 'long' }, async () => {
+  const programs = ['Ann', 'Bob', 'Cy'].map((name) => [`class/${name}/a.js`, `export default {} // ${name}`])
+  const shown: string[] = []
+  const progress = (text: string) => void shown.push(text)
+  await runCommand('verify class --exercise token-bucket', Object.fromEntries(programs), 'en', undefined, { progress })
+  expect(shown).toEqual([
+    ...['1 / 3 links read', '2 / 3 links read', ''],
+    ...['1 / 3 different programs checked', '2 / 3 different programs checked', ''],
+  ])
+})
