@@ -48,6 +48,13 @@ export function isLookalike(person: Person, b: Identity): boolean {
   })
 }
 
+/** Whether some rows may be one student's, but are not joined. */
+export function hasLookalikes(submissions: readonly Submission[]): boolean {
+  return findPeople(submissions).some((people) =>
+    people.some((person) => people.some((other) => other !== person && other.some((row) => isLookalike(person, row)))),
+  )
+}
+
 /** What a spreadsheet leaves of a long number, such as 2.02611E+11. */
 const ROUNDED_NUMBER = /^[\d.,]+E\+\d+$/i
 

@@ -1,6 +1,7 @@
 // Shows how the file was read, and lets the teacher choose another sheet, other columns or the identifier.
-import type { MouseEvent } from 'react'
+import { type MouseEvent, useMemo } from 'react'
 import { describeColumns } from '../../../marking/describeColumns.ts'
+import { hasLookalikes } from '../../../marking/people.ts'
 import type { ClassFile } from '../../../marking/reading/classFile.ts'
 import type { Column } from '../../../marking/reading/columns.ts'
 import { isWorksheet } from '../../../marking/reading/worksheet.ts'
@@ -79,10 +80,10 @@ function ReadingDetails({ file, isTableAlone, isFromMoodle, hasGuessed }: Readin
   const text = useText()
   const texts = useTexts(markingTexts)
   const hasChosen = useMarking(({ choice }) => Boolean(choice.names ?? choice.links))
-  // The rows' remarks send the teacher to this choice.
-  const showsIdentifier = useMarking(({ choice, marks }) =>
-    Boolean(choice.ids ?? marks?.students.some(({ lookalikes }) => lookalikes)),
-  )
+  const hasChosenId = useMarking(({ choice }) => choice.ids !== undefined)
+  // The remarks in such rows send the teacher to this choice.
+  const needsId = useMemo(() => hasLookalikes(file.submissions), [file])
+  const showsIdentifier = hasChosenId || needsId
   return (
     <details className={css.details} open={hasGuessed || hasChosen || showsIdentifier}>
       <summary>{texts.columnsRead}</summary>
