@@ -17,6 +17,8 @@ export interface Result {
   readonly violated: readonly Claim[]
   /** It leaves out the claims that the run has not tested, and those that its variant does not make. */
   readonly held: readonly Claim[]
+  /** The claims whose assumptions hold in the run. */
+  readonly guaranteed: readonly Claim[]
   readonly status: Status
   readonly changes: readonly StatusChange[]
   readonly requests: RequestSummary
@@ -29,13 +31,16 @@ export interface Difference {
   readonly claim?: Claim
   /** Set if the clause only compares the statuses at the end, or the time spent at each level. */
   readonly compares?: 'statuses' | 'times'
+  readonly isLatency?: true
+  /** Set if the clause adds that its claim is not guaranteed. */
+  readonly isQualified?: true
 }
 
 type Comparison = (before: Result, after: Result) => Difference | undefined
 
 const COMPARISONS: readonly Comparison[] = [
   findNewViolation,
-  findKeptClaim,
+  findQualifiedClaim,
   compareFailures,
   comparePartials,
   compareLevels,
@@ -61,12 +66,25 @@ export function findNewViolation(before: Result, after: Result): Difference | un
   return { clause, kind: 'harm', claim }
 }
 
+const keptClaimOf = (before: Result, after: Result) => before.violated.find((claim) => after.held.includes(claim))
+
 export function findKeptClaim(before: Result, after: Result): Difference | undefined {
-  const claim = before.violated.find((one) => after.held.includes(one))
+  const claim = keptClaimOf(before, after)
   if (!claim) return undefined
   const { en, fr } = quote(claim.title)
   const clause = { en: `the claim ${en} is no longer violated`, fr: `la propriété ${fr} n’est plus violée` }
   return { clause, kind: 'claimKept' }
+}
+
+/** One run without a violation does not show that a setting is safe, so this says if the claim is not guaranteed. */
+function findQualifiedClaim(before: Result, after: Result): Difference | undefined {
+  const [kept, claim] = [findKeptClaim(before, after), keptClaimOf(before, after)]
+  if (!kept || !claim || after.guaranteed.includes(claim)) return kept
+  const clause = {
+    en: `${kept.clause.en}, though it is not guaranteed in this run`,
+    fr: `${kept.clause.fr}, sans être garantie dans cette exécution`,
+  }
+  return { ...kept, clause, isQualified: true }
 }
 
 /** The price of a gain that has no other. It is no difference, so the list of differences leaves it out. */
@@ -189,7 +207,8 @@ function compareLatencies(before: Result, after: Result): Difference | undefined
   if (compareSuccesses(before, after)) return undefined
   for (const [measure, { en, fr }] of LATENCIES) {
     const [was, is] = [before.requests[measure], after.requests[measure]]
-    if (Math.max(was, is) > slowAfter(Math.min(was, is))) return describeDurations({ en, fr }, was, is)
+    if (Math.max(was, is) > slowAfter(Math.min(was, is)))
+      return { ...describeDurations({ en, fr }, was, is), isLatency: true }
   }
   return undefined
 }

@@ -25,6 +25,7 @@ async function tryWhatIf(path: string, step: number, { parameters = {}, ...chang
 }
 
 const REPLICATION = 'leader-follower/saved-but-not-everywhere'
+const QUORUMS = 'quorum-store/write-meets-read'
 
 test.each<[what: string, story: string, step: number, change: Change, says: string]>([
   [
@@ -33,6 +34,41 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
     4,
     { variant: 'sync' },
     'With your change, the claim “Durability across failover” is no longer violated, but 1 request fails instead of none.',
+  ],
+  [
+    'that quorums which need not overlap guarantee nothing',
+    QUORUMS,
+    4,
+    { parameters: { R: 2 } },
+    'With your change, the claim “Quorum consistency (regular register)” is no longer violated, though it is not guaranteed in this run.',
+  ],
+  [
+    'the price in latency of quorums that overlap',
+    QUORUMS,
+    4,
+    { parameters: { R: 3 } },
+    'With your change, the claim “Quorum consistency (regular register)” is no longer violated, but the highest latency is 80 ms instead of 41 ms.',
+  ],
+  [
+    'that a frequent fsync does not guarantee durability',
+    'write-ahead-log/it-said-saved',
+    5,
+    { parameters: { flushInterval: 10 } },
+    'With your change, the claim “Durability” is no longer violated, though it is not guaranteed in this run.',
+  ],
+  [
+    'the failures that a claim costs, even if it is not guaranteed',
+    REPLICATION,
+    4,
+    { variant: 'semiSync' },
+    'With your change, the claim “Durability across failover” is no longer violated, though it is not guaranteed in this run, and 1 request fails instead of none.',
+  ],
+  [
+    'one violation in place of a claim that is not guaranteed',
+    'cap/answer-or-be-right',
+    4,
+    { parameters: { majority: false } },
+    'Brest paid out €100 on a balance of €100, although the transactions already confirmed had left €0. The claim “Availability” is no longer violated, though it is not guaranteed in this run.',
   ],
   [
     'a gain with the violation that remains',

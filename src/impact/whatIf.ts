@@ -1,5 +1,6 @@
 // Says what a “what if?” or a setting has changed, by simulating the run with and without it up to the same instant.
 // Times are in µs.
+import { assumptionsHoldIn } from '../pattern-api/claimLookups.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultIn } from '../pattern-api/faultActions.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
@@ -158,7 +159,7 @@ function markSharedLoss({ en, fr }: LocalizedText, baseline: Status, change: Loc
 
 /**
  * Returns the most telling difference, and another. A gain is told with its price, or else with a violation that remains,
- * and a violation with the one that it replaces.
+ * and a violation with the one that it replaces. A claim that is not guaranteed leaves no room for a price in latency.
  */
 function pickDifferences(
   before: Result,
@@ -168,12 +169,15 @@ function pickDifferences(
   const [main] = differences
   if (!main) return []
   if (main.kind === 'harm') return [main, differences.find(({ kind }) => kind === 'claimKept')]
-  return [main, differences.find(({ kind }) => kind === 'harm') ?? findRemainingViolation(after)]
+  const price = differences.find(({ kind, isLatency }) => kind === 'harm' && !(isLatency && main.isQualified))
+  return [main, price ?? findRemainingViolation(after)]
 }
 
-function withChange(change: LocalizedText, { clause }: Difference, other?: Difference): LocalizedText {
+function withChange(change: LocalizedText, { clause, isQualified }: Difference, other?: Difference): LocalizedText {
+  // “But” reads badly after “though”.
+  const conjunction = isQualified ? 'and' : 'but'
   return {
-    en: `With ${change.en}, ${clause.en}${other ? `, but ${other.clause.en}` : ''}.`,
+    en: `With ${change.en}, ${clause.en}${other ? `, ${conjunction} ${other.clause.en}` : ''}.`,
     fr: `Avec ${change.fr}, ${clause.fr}${other ? `, mais ${other.clause.fr}` : ''}.`,
   }
 }
@@ -225,6 +229,7 @@ function play(run: Run, pattern: Pattern): Played {
     t,
     violated: pattern.claims.filter(({ id }) => violated.includes(id)),
     held: pattern.claims.filter(({ id }) => held.includes(id)),
+    guaranteed: pattern.claims.filter((claim) => assumptionsHoldIn(run, pattern, claim)),
     status: history.statusAt(t) as Status,
     changes: history.changes,
     requests: summarizeRequests(history.requests, 0, t),

@@ -226,6 +226,18 @@ test.describe('on a 4:3 projector, in French', () => {
     for (const shown of [events.first(), panel.locator('[data-level]'), answer])
       await expect(shown).toBeInViewport({ ratio: 0.99 })
   })
+
+  test('one of the longest answers is whole, with its claim that is not guaranteed', async ({ page }) => {
+    await startWhatIf(page, 'leader-follower?story=saved-but-not-everywhere&step=monotonic-reads', 'fr')
+    await page.getByRole('button', { name: 'Paramètres' }).press('Enter')
+    await page.getByRole('textbox', { name: 'Followers' }).fill('1')
+    await page.keyboard.press('Enter')
+    await labOf(page, 'fr').seek('end')
+    const answer = page
+      .getByRole('banner')
+      .getByText(/sans être garantie dans cette exécution, mais .* toujours violée/)
+    await expect(answer).toBeInViewport({ ratio: 0.99 })
+  })
 })
 
 test('a “what if?” leaves out the story’s actions on a node that is down', async ({ page }) => {

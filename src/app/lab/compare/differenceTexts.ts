@@ -24,9 +24,12 @@ const en = {
     names.length === 1 ? 'there is a leader' : `there are ${names.length} leaders`,
 
   /** The subject of `verdicts`. Several claims are only counted. */
-  claims: (titles: readonly string[]) => (titles.length === 1 ? `“${titles[0]}”` : `${titles.length} claims`),
+  claims: (titles: readonly string[], areOthers: boolean) =>
+    titles.length === 1 ? `“${titles[0]}”` : `${titles.length} ${areOthers ? 'other ' : ''}claims`,
   verdicts: {
     fixed: (count: number) => `${enFormat.plural(count, 'is', 'are')} no longer violated`,
+    unguaranteed: (count: number) =>
+      `${enFormat.plural(count, 'is no longer violated, though it is', 'are no longer violated, though they are')} not guaranteed in this run`,
     broken: (count: number) => `${enFormat.plural(count, 'is', 'are')} violated`,
     kept: (count: number) => `${enFormat.plural(count, 'is', 'are')} still violated`,
   },
@@ -53,9 +56,14 @@ const fr: typeof en = {
   noLeader: 'il n’y a pas de leader',
   onlyLeaders: (names) => (names.length === 1 ? 'il y a un leader' : `il y a ${names.length} leaders`),
 
-  claims: (titles) => (titles.length === 1 ? `la propriété «\u202f${titles[0]}\u202f»` : `${titles.length} propriétés`),
+  claims: (titles, areOthers) =>
+    titles.length === 1
+      ? `la propriété «\u202f${titles[0]}\u202f»`
+      : `${titles.length} ${areOthers ? 'autres ' : ''}propriétés`,
   verdicts: {
     fixed: (count) => frFormat.plural(count, 'n’est plus violée', 'ne sont plus violées'),
+    unguaranteed: (count) =>
+      `${frFormat.plural(count, 'n’est plus violée, sans être garantie', 'ne sont plus violées, sans être garanties')} dans cette exécution`,
     broken: (count) => frFormat.plural(count, 'est violée', 'sont violées'),
     kept: (count) => frFormat.plural(count, 'reste violée', 'restent violées'),
   },

@@ -2,9 +2,12 @@
 import { describe, expect, test } from 'vitest'
 import { countReading } from '../../../drawing/reading.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { defaultRun, situationRun } from '../../../pattern-api/initialRuns.ts'
+import { defaultRun, situationRun, stepRun } from '../../../pattern-api/initialRuns.ts'
+import { findStory } from '../../../pattern-api/prediction.ts'
 import { resolveSettings } from '../../../pattern-api/settings.ts'
+import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import breaker from '../../../patterns/circuit-breaker/pattern.ts'
+import models from '../../../patterns/consistency-models/pattern.ts'
 import store from '../../../patterns/quorum-store/pattern.ts'
 import { twinOf } from '../../../runs/comparison.ts'
 import { createRecording } from '../../../sim/replay/recording.ts'
@@ -144,6 +147,21 @@ describe('with a twin that has a larger read quorum', () => {
     expect(describeTwin(twin, fields, store, en)).toBe('with “R: 2”')
     expect(describeTwin(twin, fields, store, fr)).toBe('avec «\u202fR\u202f: 2\u202f»')
   })
+})
+
+test('counts apart the claims that the twin guarantees, and those that it only does not violate', () => {
+  const run = stepRun(models, findStory(models, 'one-chat-three-judges') as Walkthrough, 0)
+  const atEnd = (version: Run) => simulateSide(version, models)(run.until)
+  const compareWith = (variant: string, m = en) =>
+    describeDifferences(atEnd(run), atEnd(twinOf(run, { variant, parameters: {} }, models)), run.until, models, m)
+  expect(compareWith('strong')).toEqual(['4 claims are no longer violated'])
+  expect(compareWith('causal')).toEqual([
+    '“Causal consistency” is no longer violated',
+    '2 other claims are no longer violated, though they are not guaranteed in this run',
+  ])
+  expect(compareWith('causal', fr).at(-1)).toBe(
+    '2 autres propriétés ne sont plus violées, sans être garanties dans cette exécution',
+  )
 })
 
 test('lists the claims that only one of the variants makes', () => {

@@ -2,9 +2,11 @@
 // The figure comes from the pictures if it can. Differences of a few milliseconds or messages are ignored.
 import type { Reading } from '../../../drawing/reading.ts'
 import type { Chart, Series } from '../../../pattern-api/chart.ts'
+import { assumptionsHoldIn } from '../../../pattern-api/claimLookups.ts'
 import { MESSAGES_RECEIVED_CHART } from '../../../pattern-api/defaultCharts.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { resolveSettings } from '../../../pattern-api/settings.ts'
+import type { Claim } from '../../../sim/claim.ts'
 import { isAlive } from '../../../sim/replay/nodeSnapshot.ts'
 import type { RunSnapshot } from '../../../sim/replay/runSnapshot.ts'
 import type { Run } from '../../../sim/run.ts'
@@ -50,7 +52,7 @@ export interface SideData {
 }
 
 /**
- * Returns at most two clauses on how the twin differs at time `t` (µs), such as "1 thread is waiting instead of 6".
+ * Returns at most three clauses on how the twin differs at time `t` (µs), such as "1 thread is waiting instead of 6".
  * Returns none if it does not.
  */
 export function describeDifferences(
@@ -62,12 +64,15 @@ export function describeDifferences(
 ): string[] {
   const texts = differenceTexts[m.language]
   const violations = compareViolations(open, twin, pattern)
-  const claimClause = (kind: keyof typeof violations) => {
+  const claimClause = (kind: keyof typeof texts.verdicts, claims: readonly Claim[], areOthers = false) => {
     // A design's objectives are judged over the whole run instead.
-    const titles = open.run.design ? [] : violations[kind].map(({ title }) => title[m.language])
-    return titles.length > 0 ? [`${texts.claims(titles)} ${texts.verdicts[kind](titles.length)}`] : []
+    const titles = open.run.design ? [] : claims.map(({ title }) => title[m.language])
+    return titles.length > 0 ? [`${texts.claims(titles, areOthers)} ${texts.verdicts[kind](titles.length)}`] : []
   }
-  const [fixed, broken] = [claimClause('fixed'), claimClause('broken')]
+  const guaranteed = violations.fixed.filter((claim) => assumptionsHoldIn(twin.run, pattern, claim))
+  const others = violations.fixed.filter((claim) => !guaranteed.includes(claim))
+  const fixed = [...claimClause('fixed', guaranteed), ...claimClause('unguaranteed', others, guaranteed.length > 0)]
+  const broken = claimClause('broken', violations.broken)
   if (fixed.length > 0 && broken.length > 0) return [...fixed, ...broken]
   const readings = compareReadings(open, twin, m)
   const noticeable = readings.filter((reading) => reading.isNoticeable)
@@ -82,7 +87,7 @@ export function describeDifferences(
     compareSuccesses(open, twin, t, m) ??
     readings[0]?.clause ??
     compareCharts(open, twin, t, m)[0]
-  return figure ? [figure, ...claimClause('kept')] : []
+  return figure ? [figure, ...claimClause('kept', violations.kept)] : []
 }
 
 /** Lists the readings that both pictures show, with different values. */
