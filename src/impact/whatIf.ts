@@ -2,11 +2,11 @@
 // Times are in µs.
 import { assumptionsHoldIn } from '../pattern-api/claimLookups.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
-import { isFaultIn } from '../pattern-api/faultActions.ts'
+import { isFaultIn, isFaultOrRepairIn } from '../pattern-api/faultActions.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
 import type { Status } from '../pattern-api/status.ts'
 import { fullTrace } from '../runs/report/fullTrace.ts'
-import { baselineOf, findTakeOverTime, listOwnLines } from '../runs/scripts/storyScript.ts'
+import { baselineOf, findTakeOverTime, listOwnLines, type TimedLine } from '../runs/scripts/storyScript.ts'
 import { accountIn } from '../runs/why/account.ts'
 import { quote } from '../runs/why/texts.ts'
 import type { Claim } from '../sim/claim.ts'
@@ -50,7 +50,7 @@ type Answer = Omit<WhatIfOutcome, 'until'>
 
 const YOUR_CHANGE: LocalizedText = { en: 'your change', fr: 'votre modification' }
 
-/** The baseline keeps the user's settings, so a comparison with it says nothing about those. */
+/** For several lines, and after a setting: the baseline keeps the user's settings, so it says nothing about those. */
 const YOUR_LINES: LocalizedText = { en: 'your faults and repairs', fr: 'vos pannes et réparations' }
 
 const SAME_MESSAGES: LocalizedText = {
@@ -83,10 +83,9 @@ export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOu
   if (hasTakenOver) {
     const before = playAsLong(baselineOf(story, run, pattern))
     const own = listOwnLines(story, run, pattern)
-    const hasFault = own.some(({ line, t }) => isFaultIn(pattern, line) && t === startTime(line))
     const consequences = findConsequences(before.run, after.run, pattern, own)
-    const change = haveSameSettings(story, run, pattern) ? YOUR_CHANGE : YOUR_LINES
-    return { ...answerTakeOver(before, after, pattern, hasFault, change), until, consequences }
+    const answer = answerTakeOver(before, after, pattern, own, haveSameSettings(story, run, pattern))
+    return { ...answer, until, consequences }
   }
   const answer = answerChange(playAsLong(story), after, pattern)
   const cancelled = findCancelledLines(story, run)
@@ -124,22 +123,32 @@ function answerTakeOver(
   before: Played,
   after: Played,
   pattern: Pattern,
-  hasFault: boolean,
-  change: LocalizedText,
+  own: readonly TimedLine[],
+  hasStorySettings: boolean,
 ): Answer {
+  const hasFault = own.some(({ line, t }) => isFaultIn(pattern, line) && t === startTime(line))
+  // Some may be the story's lines, which the user has added back. One change would take the blame for them all.
+  const areSeveral = own.filter(({ line }) => isFaultOrRepairIn(pattern, line)).length > 1
+  const change = hasStorySettings && !areSeveral ? YOUR_CHANGE : YOUR_LINES
   const { level, says } = after.status
   const count = level === 'stopped' ? undefined : compareBadResponses(before, after)
   // A fault gets no credit for a gain.
   const difference = hasFault ? count?.kind === 'harm' && count : (findKeptClaim(before, after) ?? count)
-  const comparison = difference && withChange(change, difference)
+  const comparison = difference && (areSeveral ? againstBaseline(difference) : withChange(change, difference))
   const claim = findNewViolation(before, after)?.claim
   if (claim) return { says: joinSentences([tellViolation(claim, after.run, pattern), comparison]), claim: claim.id }
   const isSame = level === before.status.level && says.en === before.status.says.en
-  if (isSame && change === YOUR_CHANGE && haveSameMessages(before.run, after.run, pattern))
-    return { says: SAME_MESSAGES }
+  if (isSame && hasStorySettings && haveSameMessages(before.run, after.run, pattern)) return { says: SAME_MESSAGES }
   const leadIn = { en: `With or without ${change.en}`, fr: `Avec ou sans ${change.fr}` }
   const status = isSame && level !== 'working' ? withLeadIn(leadIn, says) : markSharedLoss(says, before.status, change)
   return { says: joinSentences([status, comparison]), tellsStatus: true }
+}
+
+function againstBaseline({ clause }: Difference): LocalizedText {
+  return {
+    en: `Compared with a run without ${YOUR_LINES.en}, ${clause.en}.`,
+    fr: `Par rapport à une exécution sans ${YOUR_LINES.fr}, ${clause.fr}.`,
+  }
 }
 
 /** Returns a status in which the work that the baseline has lost too does not pass for an effect of the change. */

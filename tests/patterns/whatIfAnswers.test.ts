@@ -289,6 +289,22 @@ describe('the story’s next event', () => {
     }
   })
 
+  test('is not blamed on the user’s own fault', async () => {
+    const { says, addNext, answer } = await ask(
+      'circuit-breaker/when-a-service-fails',
+      'closed',
+      'slow service x5 from NOW',
+    )
+    expect(says).not.toContain('Compared')
+    expect(addNext()).toEqual(['fail 100% at service from 1s to 8s'])
+    expect(answer().says).toEqual({
+      en: expect.stringMatching(
+        /\. Compared with a run without your faults and repairs, \d+ requests fail instead of none\.$/,
+      ),
+      fr: expect.stringMatching(/\. Par rapport à une exécution sans vos pannes et réparations, \d+ requêtes échouent/),
+    })
+  })
+
   test('skips a line that would cancel the user’s later crash, but adds the others of its instant', async () => {
     const { addNext, lines } = await ask(RAFT, 'heartbeats', 'crash s3 at 800ms', 'crash s4 at 1s')
     expect(addNext()).toEqual(['crash s5 at 900ms'])
