@@ -221,6 +221,14 @@ test('a safeguard is offered for a mere delay, and a protection that is off at 0
   expect(ejected.trace().filter((event) => event.type === 'operation.completed' && event.outcome !== 'ok')).toEqual([])
 })
 
+test('a fault is not said to cause only a delay if it adds a few failures to many', { tags: 'long' }, async () => {
+  const pattern = (await loadPattern('api-gateway')) as Pattern
+  const spec = { parameters: { instances: 2, breaker: false }, interventions: ['fail 100% at orders from 2s'] }
+  const { run } = simulateSpec(pattern, { ...spec, untilMs: 15_000 })
+  const step = await findNextStep(createComparer(run, pattern), run, run.until)
+  expect(step?.says.en).toBe('If you stop the errors from Orders 1, the system recovers.')
+})
+
 test('a node that a past fault has stranded is restarted, after which its lookups succeed', {
   tags: 'long',
 }, async () => {

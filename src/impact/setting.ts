@@ -70,8 +70,10 @@ function measureGain(original: Difference, changed: Difference): BetterSetting['
   if (isOnlyLuckier(original, changed)) return undefined
   // The harm may pass by itself, without the setting.
   const isMilder = isWorse(original.kind, changed.kind)
-  if (isMilder && changed.kind === 'unnoticed') return 'noHarm'
-  if (isMilder && changed.kind === 'slower') return 'onlyDelay'
+  // Its kind ignores a few more failures, if many requests fail anyway.
+  const isSpared = isMilder && countFailures(after) <= countFailures(changed.healthy.requests.counts)
+  if (isSpared && changed.kind === 'unnoticed') return 'noHarm'
+  if (isSpared && changed.kind === 'slower') return 'onlyDelay'
   if (isOngoing(original.kind) && isServing(changed.run.status)) return 'recovers'
   const isFarFewer = countFailures(before) > 0 && countFailures(after) <= countFailures(before) * REMAINING_SHARE_MAX
   return isFarFewer ? 'fewerFailures' : undefined
