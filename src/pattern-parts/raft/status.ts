@@ -176,8 +176,10 @@ function withoutLeader(cluster: Cluster): Status {
       `Le leader, @${stuck}, reçoit trop peu de réponses pour un commit. Sans CheckQuorum il reste en place, et ses heartbeats empêchent toute élection.`,
     )
   const electing = strain || isPartlyConnected(cluster) ? null : 'degraded'
-  const { leader = '', rival } = cluster.folded.succession
-  if (rival && !settings.preVote && canTalk(rival, leader) && !findStrain(cluster, [[leader, rival]]))
+  const { leader = '', rival, rivalSide } = cluster.folded.succession
+  // If a majority was on the rival's side, it is the leader that was away, and Pre-Vote would have changed nothing.
+  const wasAway = members.filter((server) => rivalSide.includes(server)).length < needed
+  if (rival && wasAway && !settings.preVote && canTalk(rival, leader) && !findStrain(cluster, [[leader, rival]]))
     return say(
       cluster.randomizedTimeouts ? electing : null,
       `@${rival} is back with a higher term, so @${leader} steps down. Without Pre-Vote, even a failed election raises the term.`,

@@ -9,18 +9,24 @@ export interface Succession {
   readonly leader?: string
   readonly previous?: string | undefined
   readonly members?: readonly string[]
-  /** The nodes that have missed a message of the leader. */
+  /** The nodes that have missed the leader's latest message to them. */
   readonly missed: readonly string[]
   /** The first of them to campaign against it, or null if it has crashed or stepped down on its own. */
   readonly rival?: string | null | undefined
+  /** The rival, and the others that were missing the leader when it began, unless they have missed its messages too. */
+  readonly rivalSide: readonly string[]
 }
 
 export const successionFold: TraceFold<Succession> = {
-  start: { missed: [] },
+  start: { missed: [], rivalSide: [] },
   next(succession, event) {
-    const { leader, previous, missed, rival } = succession
+    const { leader, previous, missed, rival, rivalSide } = succession
     if (event.type === 'message.dropped' && event.from === leader && !missed.includes(event.to))
       return { ...succession, missed: [...missed, event.to] }
+    if (event.type === 'message.delivered' && event.from === leader && missed.includes(event.to))
+      return { ...succession, missed: missed.filter((node) => node !== event.to) }
+    if (event.type === 'message.dropped' && event.from === rival && rivalSide.includes(event.to))
+      return { ...succession, rivalSide: rivalSide.filter((node) => node !== event.to) }
     if (!('node' in event)) return succession
     const { node } = event
     if (event.type === 'node.state' && event.state === 'leader') {
@@ -28,7 +34,7 @@ export const successionFold: TraceFold<Succession> = {
       return { ...succession, ...elected, missed: [], rival: undefined }
     }
     if (event.type === 'node.state' && event.state === 'candidate' && rival === undefined)
-      return missed.includes(event.node) ? { ...succession, rival: node } : succession
+      return missed.includes(event.node) ? { ...succession, rival: node, rivalSide: missed } : succession
     if (node !== leader) return succession
     const changes = voterFields.changedBy(event)
     const resigns = changes.leader === null && changes.term === undefined

@@ -39,6 +39,21 @@ test('without Pre-Vote, the server that returns is named as deposing the leader'
   expect(await playWith(true)).not.toContainEqual(deposal)
 })
 
+test.each([
+  [['partition n5 | n1,n2,n3,n4,client at 4s', 'heal at 7s'], true],
+  [['partition n4,n5 | n1,n2,n3,client at 4s', 'heal at 7s'], true],
+  // The leader has no majority either, but n5 was away all the same.
+  [['crash n3 at 3s', 'crash n4 at 3s', 'partition n5 | n1,n2,client at 4s', 'heal at 7s'], true],
+  // n5 has its votes by 5 s, and is still asking for them at 4.9 s.
+  [['partition n1 | n2,n3,n4,n5,client at 4s', 'heal at 5s'], false],
+  [['partition n1 | n2,n3,n4,n5,client at 4s', 'heal at 4.9s'], false],
+  [['cut n1->* from 4s to 5s'], false],
+  [['cut n1->n5 from 2s to 2.6s', 'pause n1 from 4s to 5s'], false],
+])('a node is said to be back only if it had left the majority: %j', async (lines, isBack) => {
+  const statuses = await play('leader-election', lines, 9)
+  expect(statuses.some((status) => status.includes('is back with a higher term'))).toBe(isBack)
+})
+
 test('a slow follower does no harm until the majority needs it', async () => {
   const slow = 'delay +400ms on s3->* from 3s'
   expect(await lastOf('consensus', [slow], 10)).toMatch(
