@@ -26,6 +26,24 @@ const CASES: readonly (readonly [RunDescription, RegExp])[] = [
     /^stopped: The service is cut off\. The breaker opened, but is closed again, since its timer closes it without a probe\.$/,
   ],
   [
+    {
+      pattern: 'rate-limiter',
+      variant: 'leakyBucket',
+      parameters: { burst: 0, requestRate: 3, arrivals: 'poisson' },
+      interventions: ['traffic x2 from 3s'],
+      until: '15s',
+    },
+    /^working: Traffic is twice its normal rate, but the limiter only rejects requests that arrive too close together\.$/,
+  ],
+  [
+    {
+      pattern: 'rate-limiter',
+      parameters: { requestRate: 3 },
+      interventions: ['traffic x10 from 1s to 3s', 'traffic x2 from 3s'],
+    },
+    /^working: Traffic is twice its normal rate, but the requests stay under the limit\.$/,
+  ],
+  [
     { pattern: 'bulkhead', interventions: ['delay +100ms on b->* from 3s'] },
     /^degraded: The Search service sends everything 100 ms late\. Search requests take about \d+ ms instead of \d+ ms\./,
   ],
@@ -107,6 +125,32 @@ test.each(CASES)('%j ends on %s', async (description, expected) => {
   const { run, pattern } = await readInput({ until: '9s', ...description })
   const status = createObserver(run, pattern)(run, run.until).history.statusAt(run.until)
   expect(`${status?.level}: ${status?.says.en}`).toMatch(expected)
+})
+
+const INVALIDATION = 'ask client invalidate key=price* at 2.9s'
+const ONLY_OLD = /^degraded: The database is down, .* the cache, which holds only invalidated prices\.$/
+const EMPTY = /^stopped: The database is down, and the cache is empty/
+
+test.each([
+  [{ ttl: 5 }, [], EMPTY],
+  [{ ttl: 5 }, [INVALIDATION], EMPTY],
+  [{ ttl: 60 }, [INVALIDATION], ONLY_OLD],
+  [{ expiry: false }, [INVALIDATION], ONLY_OLD],
+  [{ ttl: 60 }, [INVALIDATION, 'crash cache at 4s', 'restart cache at 5s'], EMPTY],
+])('a cache that serves stale values is stopped once it has none: %j %j', async (settings, lines, expected) => {
+  const { run, pattern } = await readInput({
+    pattern: 'distributed-cache',
+    variant: 'leases',
+    parameters: { ...settings, oldCopies: true },
+    interventions: [...lines, 'crash db at 2.95s'],
+    until: '15s',
+  })
+  const { history } = createObserver(run, pattern)(run, run.until)
+  const status = history.statusAt(run.until)
+  expect(`${status?.level}: ${status?.says.en}`).toMatch(expected)
+  const { marks, sentAt } = history.requests
+  const isServing = marks.some((mark, index) => mark === 'succeeded' && (sentAt[index] as number) > 12 * US_PER_S)
+  expect(isServing).toBe(status?.level !== 'stopped')
 })
 
 test('the primer recovers once from a crash, although its load balancer tries the server again', async () => {

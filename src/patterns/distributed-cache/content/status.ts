@@ -8,18 +8,39 @@ import { describeMissing, findNoReply } from '../../../pattern-parts/status/obst
 import { diagnoseOpenRoutes } from '../../../pattern-parts/status/partialFaults.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
 import { findFatalFault, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { combineFolds } from '../../../pattern-parts/status/statusFolds.ts'
 import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { clientTimeoutMs } from '../claims/claims.ts'
-import { type Copies, NO_COPIES, nextCopies } from '../claims/copies.ts'
+import { NO_COPIES, nextCopies } from '../claims/copies.ts'
 import { CACHE_TIMEOUT_MS, type CacheSettings } from '../parameters.ts'
+import { cacheFields } from '../protocol/cache.ts'
 import { APPS } from '../protocol/client.ts'
-import type { CacheTrace } from '../protocol/trace.ts'
+import { type CacheTrace, expiringKeyOf } from '../protocol/trace.ts'
 
-interface Shop extends Present<Copies, CacheTrace> {
+/** When the TTL of each key's latest value ends (µs). Until then, the cache can serve it as stale, even once it is deleted. */
+const expiriesFold: TraceFold<Readonly<Record<string, number>>, CacheTrace> = {
+  start: {},
+  next(expiries, event) {
+    if (event.type === 'node.crashed' && event.node === 'cache') return {}
+    if (event.type === 'timer.set') {
+      const key = expiringKeyOf(event.timer)
+      return key === null ? expiries : { ...expiries, [key]: event.due }
+    }
+    const { items } = cacheFields.changedBy(event)
+    return items ? { ...Object.fromEntries(Object.keys(items).map((key) => [key, Infinity])), ...expiries } : expiries
+  },
+}
+
+const fold = combineFolds({ copies: { start: NO_COPIES, next: nextCopies }, expiries: expiriesFold })
+
+type Folded = typeof fold.start
+
+interface Shop extends Present<Folded, CacheTrace> {
   readonly settings: CacheSettings
   readonly variant: string
   /** What keeps the reads from their app, from the cache and from the database, and the writes from the database. */
@@ -31,14 +52,14 @@ interface Shop extends Present<Copies, CacheTrace> {
 
 const HITS_SPARED = { en: 'Cache hits are not affected.', fr: 'Les lectures que sert @cache ne sont pas touchées.' }
 
-export function statusRules(settings: CacheSettings, variant: string): StatusRules<Copies, CacheTrace> {
+export function statusRules(settings: CacheSettings, variant: string): StatusRules<Folded, CacheTrace> {
   const absorbs = absorbedByCalls(['client', ...APPS], ['db'], offRoute())
   const onCacheClock =
     variant === 'eventFed'
       ? { en: 'only the pace of its polls depends on it', fr: 'seul le rythme de son polling en dépend' }
       : { en: 'it only changes when entries expire', fr: 'cela ne change que le moment où les entrées expirent' }
   return {
-    fold: { start: NO_COPIES, next: nextCopies },
+    fold,
     examines: ROUTE_FAULTS,
     absorbs: (kind, node, present) =>
       kind === 'drift' && node === 'cache' ? onCacheClock : absorbs(kind, node, present),
@@ -63,9 +84,10 @@ const andAlso = (first: LocalizedText, second: LocalizedText): LocalizedText => 
 })
 
 function findUnserved(shop: Shop): Ruling | undefined {
-  const { settings, variant, folded, noApp, noCache, noDb, noWrites } = shop
-  const cached = Object.keys(folded.cache).length
-  const mayHit = cached > 0 || settings.oldCopies || (variant === 'eventFed' && shop.canTalk('cache', 'db'))
+  const { t, settings, variant, folded, noApp, noCache, noDb, noWrites } = shop
+  const cached = Object.keys(folded.copies.cache).length
+  const servesOld = variant === 'leases' && settings.oldCopies && Object.values(folded.expiries).some((end) => end > t)
+  const mayHit = cached > 0 || servesOld || (variant === 'eventFed' && shop.canTalk('cache', 'db'))
   const isEmpty = { en: '@cache is empty', fr: '@cache est vide' }
   const noHits = noCache ?? (mayHit ? undefined : isEmpty)
   const noReads = noApp ?? (noDb && noHits && andAlso(noDb, noHits))
@@ -90,7 +112,10 @@ function findUnserved(shop: Shop): Ruling | undefined {
       `${noReads.fr}, donc les lectures ${fate.fr}. Elles ne basculent jamais vers @app2.`,
     )
   if (noDb) {
-    const prices = counted(cached, ['# price', '# prices'], ['# prix', '# prix'])
+    const prices =
+      cached === 0 && servesOld
+        ? { en: 'only invalidated prices', fr: 'seulement des prix invalidés' }
+        : counted(cached, ['# price', '# prices'], ['# prix', '# prix'])
     return say(
       'partly-down',
       `${noDb.en}, so ${noWrites ? 'writes and ' : ''}cache misses ${fate.en}. Reads depend on @cache, which holds ${prices.en}.`,
@@ -121,7 +146,7 @@ function findNoCache({ noCache }: Shop): Ruling | undefined {
 /** A price is stale in any case while the write travels from the database to the cache. */
 function describeStale({ t, settings, folded }: Shop): LocalizedText | undefined {
   const usualUs = (2 * maxLatencyMs(settings) + CACHE_TIMEOUT_MS) * US_PER_MS
-  const count = Object.values(folded.stale).filter((since) => t - since.t > usualUs).length
+  const count = Object.values(folded.copies.stale).filter((since) => t - since.t > usualUs).length
   if (count === 0) return undefined
   return counted(count, ['# stale price', '# stale prices'], ['# prix périmé', '# prix périmés'])
 }

@@ -6,6 +6,7 @@ import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.t
 import { findDuplicates } from '../../../pattern-parts/status/duplicates.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { diagnoseRoute, NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { US_PER_S } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { CLIENT_TIMEOUT_MS, type RateLimiterSettings } from '../parameters.ts'
@@ -15,6 +16,12 @@ import { type RateLimiterTrace, timers } from '../protocol/trace.ts'
 type Now = Present<unknown, RateLimiterTrace>
 
 const UNDER_LIMIT = { en: 'the requests stay under the limit', fr: 'les requêtes restent sous la limite' }
+const ONLY_BURSTS = {
+  en: '@limiter only rejects requests that arrive too close together',
+  fr: '@limiter ne rejette que les requêtes trop rapprochées',
+}
+/** The limiter counts as rejecting requests for this long after its latest rejection. */
+const REJECTING_US = 5 * US_PER_S
 const COPIES_COUNT = {
   en: 'Each copy counts against the limit.',
   fr: 'Chaque copie compte dans le calcul du débit.',
@@ -29,10 +36,17 @@ export function statusRules(settings: RateLimiterSettings): StatusRules<unknown,
       if (!isAboutRate || !settings.limiter) return usualReason(kind, node, present)
       // The limiter measures the rate by its own clock.
       const limit = settings.rate * (present.faults.drift.limiter ?? 1)
-      return routeOf(present, settings).perSecond < NEAR_CAPACITY * limit ? UNDER_LIMIT : undefined
+      if (routeOf(present, settings).perSecond >= NEAR_CAPACITY * limit) return undefined
+      return isRejecting(present) ? ONLY_BURSTS : UNDER_LIMIT
     },
     status: (present) => ({ ...statusOf(present, settings), refusesOnPurpose: true }),
   }
+}
+
+function isRejecting({ t, nodes: { limiter } }: Now): boolean {
+  return (
+    Boolean(limiterFields.of(limiter).refused) && t - (limiterFields.changedAt(limiter).refused ?? 0) < REJECTING_US
+  )
 }
 
 function routeOf(present: Now, settings: RateLimiterSettings): Route {
