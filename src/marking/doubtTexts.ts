@@ -183,7 +183,7 @@ export function otherRowDoubtful(rows: readonly number[]): LocalizedText {
 export function lookalikeDiffers(rows: readonly number[]): LocalizedText {
   const { en, fr } = listRows(rows)
   return {
-    en: `This mark is left empty, since it differs in ${en}, which may be the same student.`,
-    fr: `Cette note reste vide, car elle est différente ailleurs (${fr}), peut-être pour le même étudiant.`,
+    en: `A mark is different in ${en}, which may be the same student.`,
+    fr: `Une note est différente ailleurs (${fr}), peut-être pour le même étudiant.`,
   }
 }

@@ -21,7 +21,10 @@ export function reconcile(
   students: readonly Student[],
   assigned: readonly string[] | null,
 ): readonly Student[] {
-  if (students.length === 1) return students
+  if (students.length === 1) {
+    const isUnidentified = people[0]?.[0]?.identifiers[0] === ''
+    return students.map((row) => (row.chosenIds && isUnidentified ? { ...row, lacksIdentifier: true } : row))
+  }
   const items = assigned ?? [...new Set(students.flatMap(({ links }) => links.flatMap(itemsOf)))]
   const studentsByRow = new Map(students.map((student) => [student.row, student]))
   const judged = people.map((person) => {

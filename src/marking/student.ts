@@ -1,7 +1,7 @@
 // One marked row of a class.
 import { isAttempt, itemsOf, type LinkResult } from './linkResult.ts'
 import type { Submission } from './reading/submission.ts'
-import { type Advice, mayBeSameStudent, sameStudentIn } from './texts.ts'
+import { type Advice, mayBeSameStudent, noUsableIdentifier, sameStudentIn } from './texts.ts'
 
 export interface Student extends Omit<Submission, 'links' | 'hashes' | 'hasAddress' | 'identifiers'> {
   readonly solved: readonly string[]
@@ -11,6 +11,8 @@ export interface Student extends Omit<Submission, 'links' | 'hashes' | 'hasAddre
   readonly sameStudent?: { readonly rows: readonly Student[]; readonly marks: Readonly<Record<string, number>> }
   /** Set if other rows may be this student's, but were not joined. */
   readonly lookalikes?: readonly Student[]
+  /** Set if the identifier that the teacher chose can join this row to no other. */
+  readonly lacksIdentifier?: true
 }
 
 /** Returns a student's mark from 0 to 1. A challenge is solved or not, and an exercise earns the mark of the best program. */
@@ -41,10 +43,11 @@ export function personOf({ row, name, id, chosenIds, sameStudent }: Student): st
 }
 
 /** Returns the remarks on the other rows that are, or may be, this student's. */
-export function describeOtherRows({ sameStudent, lookalikes }: Student): Advice[] {
+export function describeOtherRows({ sameStudent, lookalikes, lacksIdentifier }: Student): Advice[] {
   return [
     ...(sameStudent ? [sameStudentIn(sameStudent.rows)] : []),
     ...(lookalikes ? [mayBeSameStudent(lookalikes)] : []),
+    ...(lacksIdentifier ? [noUsableIdentifier] : []),
   ]
 }
 

@@ -252,8 +252,8 @@ export const COLUMN_ROLES = {
   names: { en: 'Name columns:', fr: 'Colonnes des noms :' },
   id: { en: 'Identifier column:', fr: 'Colonne des identifiants :' },
   chosenIds: {
-    en: 'Identifier (the same value means the same student):',
-    fr: 'Identifiant (même valeur, même étudiant) :',
+    en: 'Identifier columns:',
+    fr: 'Colonnes de l’identifiant :',
   },
   links: { en: 'Link columns:', fr: 'Colonnes des liens :' },
   hashes: { en: 'Trace hash columns:', fr: 'Colonnes des empreintes :' },
@@ -308,6 +308,11 @@ export function mayBeSameStudent(rows: readonly { readonly row: number }[]): Adv
     fr: `Le même nom ou identifiant figure ailleurs (${fr}). S’il s’agit d’étudiants différents, saisissez les points de chacun là où la note est vide. S’il s’agit du même étudiant, choisissez l’identifiant.`,
     choice: 'id',
   }
+}
+
+export const noUsableIdentifier: LocalizedText = {
+  en: 'This row’s identifier is blank, rounded or shared by several students, so no other row is joined to it. If this student has another row, correct your file.',
+  fr: 'L’identifiant de cette ligne est vide, arrondi ou commun à plusieurs étudiants : aucune autre ligne ne lui est réunie. Si cet étudiant en a une autre, corrigez votre fichier.',
 }
 
 export const listHasOnlyNames: Advice = {

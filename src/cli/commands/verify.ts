@@ -36,7 +36,8 @@ import { reserveOutputs, writeOutput } from '../outputs.ts'
 
 type Paths = Readonly<Record<'csv' | 'marks' | 'moodle' | 'feedback', string | undefined>>
 
-type InternalField = 'keys' | 'doubts' | 'chosenIds' | 'sameStudent' | 'lookalikes' | 'written' | 'otherCells'
+type InternalField =
+  'keys' | 'doubts' | 'chosenIds' | 'sameStudent' | 'lookalikes' | 'lacksIdentifier' | 'written' | 'otherCells'
 
 interface ReportedStudent extends Omit<Student, InternalField> {
   /** The mark for each challenge or exercise, from 0 to 1, or null if the teacher must decide. */
@@ -176,7 +177,7 @@ function reportStudent(
   assigned: readonly string[],
   missingAsZero: boolean,
 ): ReportedStudent {
-  const { keys, chosenIds, sameStudent, lookalikes, written, otherCells, ...fields } = student
+  const { keys, chosenIds, sameStudent, lookalikes, lacksIdentifier, written, otherCells, ...fields } = student
   return {
     ...fields,
     links: student.links.map(({ source, ...link }) => link),

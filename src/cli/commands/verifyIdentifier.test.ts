@@ -97,6 +97,12 @@ test.each([
   expect(await listTotals(form(...rows), '--id Card')).toEqual(totals)
 })
 
+test('a row that the chosen identifier cannot join says so, and that column is no other work', async () => {
+  const { out } = await runCommand(`${COMMAND} --id Card`, { in: form('Ann;a@x.test;;', 'Ann;;;solved') })
+  expect(out.match(/\d +Ann +This row’s identifier is blank/g)).toEqual([expect.stringMatching(/^3/)])
+  expect(out).not.toContain('[Card]')
+})
+
 test('several columns must all match, even if the whole class shares one', async () => {
   const file = form('Ann;;A;solved', 'Bob;;A;failed', 'Cy;;A;failed', 'Ann;;B;failed', 'Ann;;A;')
   expect(await listTotals(file, '--id Name --id Team')).toEqual([

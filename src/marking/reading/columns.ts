@@ -83,6 +83,7 @@ export function chooseColumns(headingRow: Row, rows: readonly Row[], choice: Col
     })
   const givenNames = resolveColumns('name', choice.names)
   const givenLinks = resolveColumns('link', choice.links)
+  const givenIds = resolveColumns('id', choice.ids)
   const teacherColumns = allColumns.filter((column) => isTeacherColumn(column, allColumns))
   const studentColumns = allColumns.filter((column) => !teacherColumns.includes(column))
   const textColumns = studentColumns.filter(({ hasLinks, values }) => !hasLinks && values.length > 0)
@@ -98,7 +99,7 @@ export function chooseColumns(headingRow: Row, rows: readonly Row[], choice: Col
     names: names.matches.map(toColumn),
     id: id && toColumn(id),
     otherIds: otherIds.map(toColumn),
-    chosenIds: resolveColumns('id', choice.ids).map(toColumn),
+    chosenIds: givenIds.map(toColumn),
     links: links.matches.map(toColumn),
     hashes: hashes.map(toColumn),
     explanations: explanations.map(toColumn),
@@ -109,7 +110,7 @@ export function chooseColumns(headingRow: Row, rows: readonly Row[], choice: Col
   const unread = allColumns.filter(
     (column) =>
       (ownColumns.includes(column) || column.hasLinks) &&
-      ![...used, ...explanations].includes(column) &&
+      ![...used, ...explanations, ...givenIds].includes(column) &&
       !headings.isCategory(column.words) &&
       !isSameInEveryRow(column),
   )

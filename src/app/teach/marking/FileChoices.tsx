@@ -170,6 +170,7 @@ function ColumnChoice({ file, content }: { readonly file: ClassFile; readonly co
 /** With no box checked, rows are joined only where that is safe. */
 function IdentifierChoice({ file: { table } }: { readonly file: ClassFile }) {
   const text = useText()
+  const texts = useTexts(markingTexts)
   const choice = useMarking((marking) => marking.choice)
   // The entries of an older marking are converted as its rows are marked, which needs the rows joined as they were saved.
   const isConverting = useMarking(
@@ -189,6 +190,7 @@ function IdentifierChoice({ file: { table } }: { readonly file: ClassFile }) {
           onChange={() => chooseInFile({ ...choice, ids: toggleColumn(columns, chosen, column.letter) })}
         />
       ))}
+      <p className={css.hint}>{texts.identifierHelp}</p>
     </fieldset>
   )
 }

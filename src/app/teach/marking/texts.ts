@@ -59,6 +59,8 @@ const en = {
   sheet: 'Sheet',
   chooseSheet: 'Choose a sheet',
   chooseColumns: 'Choose the columns',
+  identifierHelp:
+    'Rows that match in all the ticked columns are one student, and no others are. Correct any misspelling, or tell namesakes apart, in your file.',
   confirmLinkColumns: 'Only these columns hold answers',
 
   assignment: 'Assignment and points',
@@ -170,6 +172,8 @@ const fr: typeof en = {
   sheet: 'Feuille',
   chooseSheet: 'Choisissez une feuille',
   chooseColumns: 'Choisir les colonnes',
+  identifierHelp:
+    'Seules les lignes qui concordent dans toutes les colonnes cochées sont celles d’un même étudiant. Corrigez les fautes de frappe, ou distinguez les homonymes, dans votre fichier.',
   confirmLinkColumns: 'Seules ces colonnes contiennent des réponses',
 
   assignment: 'Devoir et barème',
