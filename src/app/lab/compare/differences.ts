@@ -71,7 +71,8 @@ export function describeDifferences(
   }
   const guaranteed = violations.fixed.filter((claim) => assumptionsHoldIn(twin.run, pattern, claim))
   const others = violations.fixed.filter((claim) => !guaranteed.includes(claim))
-  const fixed = [...claimClause('fixed', guaranteed), ...claimClause('unguaranteed', others, guaranteed.length > 0)]
+  // At the end of the sentence, the caveat would seem to cover the guaranteed claims too.
+  const fixed = [...claimClause('unguaranteed', others), ...claimClause('fixed', guaranteed, others.length > 0)]
   const broken = claimClause('broken', violations.broken)
   if (fixed.length > 0 && broken.length > 0) return [...fixed, ...broken]
   const readings = compareReadings(open, twin, m)
