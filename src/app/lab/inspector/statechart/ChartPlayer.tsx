@@ -1,5 +1,5 @@
 // The playback controls of an enlarged statechart, which step through its own transitions.
-import { useEffect } from 'react'
+import { useEffect, useLayoutEffect } from 'react'
 import { pauseAt, playhead, usePlayback } from '../../../../session/playback/playback.ts'
 import { recording, useSession } from '../../../../session/store.ts'
 import { useFrame } from '../../../display/playback/useFrame.ts'
@@ -22,7 +22,8 @@ export function ChartPlayer({ steps }: { readonly steps: Steps }) {
   const { times, stop, setStop } = steps
   // Playback and the rest of the page show an instant's last transition.
   useEffect(() => (playing ? undefined : () => setStop(undefined)), [playing, setStop])
-  useEffect(() => {
+  // A key must work as soon as the chart is on screen.
+  useLayoutEffect(() => {
     const listener = (event: KeyboardEvent) => handleKey(event, steps)
     addEventListener('keydown', listener)
     return () => removeEventListener('keydown', listener)
