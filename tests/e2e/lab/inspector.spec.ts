@@ -235,7 +235,7 @@ test('a client lists its operations, and clicking one seeks to it @exhaustive', 
   await expect(history).toHaveCount(20)
   await inspector.getByRole('button', { name: `Show earlier requests (${operationCount - 20})` }).click()
   await expect(history).toHaveCount(operationCount)
-  await expect(history.first()).toHaveAccessibleName(/^Request, 7\.9\d\d\ss: (failed|pending)/)
+  await expect(history.first()).toHaveAccessibleName(/^Request (failed|pending) .* 7\.9\d\d\ss$/)
   await history.last().click()
   await expect.poll(async () => Number(await playhead.inputValue())).toBeLessThan(200_000)
   await expect(heading).toHaveText('Requests (1)')

@@ -5,6 +5,7 @@ import { isReplicated } from '../../../designer/control/configuration.ts'
 import type { Design } from '../../../designer/design.ts'
 import { displayName, findComponent } from '../../../designer/document/wiring.ts'
 import { FAULT_NAMES } from '../../../designer/faultNames.ts'
+import { accessibleName } from '../../../text/accessibleName.ts'
 import { Icon } from '../../../view/icons.tsx'
 import type { CaseResult } from '../../../weakPoints/cases/table.ts'
 import { isMinor } from '../../../weakPoints/damage/severity.ts'
@@ -135,6 +136,17 @@ function CellButton({ design, cell, previous, chosen, isTabStop, onChoose, onFoc
     change && t.changes[change],
   ]
   const label = parts.filter(Boolean).join(', ')
+  const lines = [
+    harm?.notes.route,
+    harm?.short,
+    harm?.notes.duration,
+    ...lesserLines,
+    ...warnings.map(({ short }) => short),
+  ]
+  const shown = [
+    ...(fault?.component === undefined ? [title] : []),
+    ...lines.flatMap((line) => (line ? text(line) : [])),
+  ]
   return (
     <button
       type="button"
@@ -142,7 +154,7 @@ function CellButton({ design, cell, previous, chosen, isTabStop, onChoose, onFoc
       data-status={status}
       data-harm={result && shadeOf(result)}
       title={label}
-      aria-label={label}
+      aria-label={accessibleName(label, shown.join(' '))}
       aria-current={cell === chosen}
       aria-disabled={!cell.result}
       tabIndex={isTabStop ? 0 : -1}

@@ -1,5 +1,6 @@
 // A button that copies text to the clipboard and briefly confirms it.
 import { useEffect, useState } from 'react'
+import { accessibleName } from '../../../text/accessibleName.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { copyText } from '../browser/copyText.ts'
 import { useMessages } from '../i18n/messages.ts'
@@ -36,7 +37,7 @@ export function CopyButton({ text, title, primary = false, disabled = false, com
       type="button"
       className={compact ? controls.icon : primary ? controls.primary : controls.button}
       disabled={disabled}
-      aria-label={title}
+      aria-label={accessibleName(title, copied ? m.copied : title)}
       title={compact ? title : undefined}
       onClick={() => void copy()}
     >

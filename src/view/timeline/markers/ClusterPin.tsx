@@ -2,6 +2,7 @@
 // indices of its markers, and `data-marker` on each list item holds that marker's index. `useKeepFocus` uses both to
 // find a marker.
 import { type ToggleEvent, useId, useRef } from 'react'
+import { accessibleName } from '../../../text/accessibleName.ts'
 import styles from '../Timeline.module.css'
 import type { TimelineTexts } from '../texts.ts'
 import type { TimeScale } from '../timeScale.ts'
@@ -27,6 +28,7 @@ export function ClusterPin(props: ClusterPinProps) {
   const kind = leadingKind(members)
   const id = useId()
   const button = useRef<HTMLButtonElement>(null)
+  const description = texts.cluster(name, members.map(({ text }) => text).join('; '))
   const isSelected = members.some(({ index }) => index === selected)
 
   // Places the list just above the pin, and far enough from the sides of the window to be fully visible.
@@ -44,7 +46,7 @@ export function ClusterPin(props: ClusterPinProps) {
         className={styles.pin}
         data-kind={kind}
         {...pinPlacement(x, label, scale)}
-        aria-label={texts.cluster(name, members.map(({ text }) => text).join('; '))}
+        aria-label={accessibleName(description, label ? `${members.length} ${label.text}` : '')}
         title={members.map(({ text }) => text).join('\n')}
         data-selected={isSelected}
         data-markers={members.map(({ index }) => index).join(' ')}

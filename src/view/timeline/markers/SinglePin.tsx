@@ -1,6 +1,7 @@
 // The pin of a single marker: a button that can also be dragged, or moved with the keyboard. `data-marker` holds the
 // marker's index, so that `useKeepFocus` can find it.
 
+import { accessibleName } from '../../../text/accessibleName.ts'
 import { formatInstant } from '../../../text/axisTime.ts'
 import styles from '../Timeline.module.css'
 import { type TimeScale, xOf } from '../timeScale.ts'
@@ -36,7 +37,7 @@ export function SinglePin(props: SinglePinProps) {
       className={styles.pin}
       data-kind={marker.kind}
       {...pinPlacement(x, label, scale)}
-      aria-label={marker.text}
+      aria-label={accessibleName(marker.text, props.label?.text)}
       title={marker.text}
       aria-pressed={selected === undefined ? undefined : marker.index === selected}
       data-marker={marker.index}

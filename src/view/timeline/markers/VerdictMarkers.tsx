@@ -1,6 +1,7 @@
 // The markers below the lanes for violated claims, the limit that stopped the run and the goal of a challenge. Clicking
 // one seeks to it and, for a violation, shows the evidence.
 import { useMemo } from 'react'
+import { accessibleName } from '../../../text/accessibleName.ts'
 import type { Lanes } from '../lanes/lanes.ts'
 import styles from '../Timeline.module.css'
 import type { TimeScale } from '../timeScale.ts'
@@ -44,7 +45,7 @@ export function VerdictMarkers(props: VerdictMarkersProps) {
       data-kind={kind}
       {...pinPlacement(x, labels[index] ?? null, scale)}
       data-offscreen={x < 0}
-      aria-label={descriptions.join('; ')}
+      aria-label={accessibleName(descriptions.join('; '), labels[index]?.text)}
       title={descriptions.join('\n')}
       onPointerDown={(event) => event.stopPropagation()}
       onClick={() => (claim === null ? onSeek(t) : onViolation(claim, t))}

@@ -70,13 +70,7 @@ function Row({ operation: { operation, t: invokedUs, end }, t, longestUs }: RowP
   )
   const result = `${details.outcome[outcome]} ${duration}`
   return (
-    <button
-      type="button"
-      className={css.row}
-      data-outcome={outcome}
-      aria-label={details.operation(request, invokedUs, result)}
-      onClick={() => pauseAt(invokedUs)}
-    >
+    <button type="button" className={css.row} data-outcome={outcome} onClick={() => pauseAt(invokedUs)}>
       <OutcomeIcon outcome={outcome} />
       <span className={css.operation}>{request}</span>
       <span className={css.outcome}>{result}</span>
