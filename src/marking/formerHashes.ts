@@ -40,35 +40,47 @@ export function applyConversions(adjustments: Adjustments, conversions: Readonly
 
 /** Version 4 hashed all the rows of a student together, and earlier ones each row. */
 async function listFormerHashes(student: Student, id: string): Promise<string[]> {
-  const rowHashes = await Promise.all(rowsOf(student).map((row) => hashRow(row, id, row.explanation, wordsOf(row))))
+  const hashStudent = async (engine: string) => {
+    const hashes = rowsOf(student).map((row) => hashRow(row, id, row.explanation, wordsOf(row), engine))
+    return hashOf((await Promise.all(hashes)).sort())
+  }
   const explanation = explanationOf(student.written, FORMER_ADDRESS)
   const unread = wordsOf(student)
   const lists =
     explanation === student.explanation ? [unread] : [unread, unread.filter((why) => why !== otherAddress.en)]
-  return [
-    hashOf(rowHashes.sort()),
-    ...(await Promise.all(lists.map((list) => hashRow(student, id, explanation, list)))),
-  ]
+  // A student's own link may have named a newer engine than the teacher's.
+  return Promise.all(
+    [FORMER_ENGINE, ENGINE].flatMap((engine) => [
+      hashStudent(engine),
+      ...lists.map((list) => hashRow(student, id, explanation, list, engine)),
+    ]),
+  )
 }
 
 function wordsOf({ doubts }: Student): string[] {
   return [...new Set(doubts.filter(({ unread }) => unread).map(({ why }) => why.en))].sort()
 }
 
-async function hashRow(row: Student, id: string, explanation: string, unread: string[]): Promise<string> {
+async function hashRow(
+  row: Student,
+  id: string,
+  explanation: string,
+  unread: string[],
+  engine: string,
+): Promise<string> {
   const links = await Promise.all(
     linksFor(row, id).map(
-      async ({ answer, link, status }) => answer?.program ?? (link ? toFormerEngine(link) : status),
+      async ({ answer, link, status }) => answer?.program ?? (link ? withEngine(link, engine) : status),
     ),
   )
   return hashOf([links.sort(), wordsFor(explanation, id), unread])
 }
 
 /** We give our own engine to a link that names none, and to the replay of a design challenge. */
-async function toFormerEngine(link: string): Promise<string> {
+async function withEngine(link: string, engine: string): Promise<string> {
   const [, packed] = /\?z=([\w-]+)/.exec(link) ?? []
-  if (packed === undefined) return link.replace(`?engine=${ENGINE}&`, `?engine=${FORMER_ENGINE}&`)
+  if (packed === undefined) return link.replace(`?engine=${ENGINE}&`, `?engine=${engine}&`)
   const run = await inflate(packed, Number.POSITIVE_INFINITY)
   if (!('text' in run)) return link
-  return link.replace(packed, await deflate(run.text.replace(`"engine":"${ENGINE}"`, `"engine":"${FORMER_ENGINE}"`)))
+  return link.replace(packed, await deflate(run.text.replace(`"engine":"${ENGINE}"`, `"engine":"${engine}"`)))
 }

@@ -159,9 +159,9 @@ test.each(['marking-rows.json', 'marking-missing.json'])(
   },
 )
 
-test('a marking of 1.10.0 keeps its entries for a design, a link without an engine, and each kind of unread work', async () => {
+test('a marking of 1.10.0 keeps its entries for a design, a link with no engine or a newer one, and each kind of unread work', async () => {
   const adjusted = { earned: 0.75, comment: 'Seen.', isOutdated: false }
-  expect((await reopenMarking('marking-unread.json', 1)).rows).toEqual(Array(8).fill(adjusted))
+  expect((await reopenMarking('marking-unread.json', 1)).rows).toEqual(Array(9).fill(adjusted))
 })
 
 test.each([
