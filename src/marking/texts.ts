@@ -493,8 +493,8 @@ export const otherWorksheet: LocalizedText = {
 
 export function submittedSince(names: readonly string[]): LocalizedText {
   return {
-    en: `The date of submission has changed for ${listFirst(names)}, so the open archive is out of date. Download the archive again, and choose both files together.`,
-    fr: `La date de remise a changé pour ${listFirst(names)} : l’archive ouverte n’est plus à jour. Téléchargez de nouveau l’archive, puis choisissez les deux fichiers ensemble.`,
+    en: `The date of submission has changed for ${listFirst(names)}, so the open archive may be out of date. Download the worksheet and the archive at the same time, and choose both files together.`,
+    fr: `La date de remise a changé pour ${listFirst(names)} : l’archive ouverte n’est peut-être plus à jour. Téléchargez en même temps le formulaire et l’archive, puis choisissez les deux fichiers ensemble.`,
   }
 }
 

@@ -348,7 +348,7 @@ test('a newer worksheet needs a newer archive if a student has submitted since',
   await choose(page, 'Update a Moodle file', [friday])
   await expect(page.getByRole('alert')).toContainText(/changed for Bob Kahn, so .* both files together/)
   await expect(bob).toContainText('Missing answer')
-  await choose(page, 'Update a Moodle file', [{ ...monday, name: 'Again.csv' }])
+  await choose(page, 'Update a Moodle file', [{ ...worksheet('lundi 4 janvier 2027, 09:30'), name: 'Again.csv' }])
   await expect(page.getByText('class.zip + Again.csv')).toBeVisible()
   await choose(page, 'Update a Moodle file', [{ ...ARCHIVE, buffer: Buffer.from(buildArchive(newerFiles)) }, friday])
   await expect(bob).toContainText('20 / 20')

@@ -2,10 +2,12 @@
 import { InputError } from '../../../marking/inputError.ts'
 import { loadItemsOf } from '../../../marking/items.ts'
 import { type MarkingWork, readMarkingFile } from '../../../marking/markingFile.ts'
+import { toUploadDate } from '../../../marking/moodleDate.ts'
 import type { ClassFile } from '../../../marking/reading/classFile.ts'
 import { type ClassSource, readClass, toClassSource } from '../../../marking/reading/classSource.ts'
 import { loadFolder, toEntry } from '../../../marking/reading/folder.ts'
 import { readStart, readWhole } from '../../../marking/reading/inputFile.ts'
+import type { Submission } from '../../../marking/reading/submission.ts'
 import { isWorksheet } from '../../../marking/reading/worksheet.ts'
 import * as texts from '../../../marking/texts.ts'
 import { isMarkingFile } from '../../../runs/files/isMarkingFile.ts'
@@ -93,12 +95,15 @@ function requireSameAssignment(newer: ClassFile, older: ClassFile | null): void 
   if (!isKnown) throw new InputError(texts.otherWorksheet)
 }
 
-/** The open archive has the former work of a student who has submitted since. */
+/** The open archive may have the former work of a student who has submitted since. */
 function requireSameSubmissions(newer: ClassFile, older: ClassFile | null): void {
-  const formerDates = new Map(older?.submissions.map(({ keys, submittedAt }) => [keys[0], submittedAt]))
-  const changed = newer.submissions.filter(
-    ({ keys, submittedAt }) => submittedAt && submittedAt !== (formerDates.get(keys[0]) ?? submittedAt),
-  )
+  // The same date is spelled otherwise in another language.
+  const dateOf = ({ submittedAt = '' }: Submission) => toUploadDate(submittedAt)
+  const formerDates = new Map(older?.submissions.map((row) => [row.keys[0], dateOf(row)]))
+  const changed = newer.submissions.filter((row) => {
+    const [former, date] = [formerDates.get(row.keys[0]), dateOf(row)]
+    return former && date && former !== date
+  })
   if (changed.length > 0) throw new InputError(texts.submittedSince(changed.map(({ name }) => name)))
 }
 
