@@ -32,10 +32,10 @@ const ADDRESS_VARIABLE =
 const CALLERS_VARIABLE = /cors|origins?$|allowed|trusted|no_proxy|virtual_host/i
 /**
  * A host in a URL or a connection string, or before a port. A path names none, as in `wss:///chat` once its variable is
- * gone, except in gRPC's `dns:///orders`.
+ * gone, except in a gRPC target, such as `dns:///orders`.
  */
 const HOST =
-  /(?:(?<![\w/])\/\/|\bdns:\/{3}|\b(?:host|server|data source)=(?:tcp:)?)([\w.-]+)|(?<![\w./-])([\w.-]+):\d{2,5}\b/gi
+  /(?:(?<![\w/])\/\/|\b(?:dns|xds|grpc|passthrough|discovery|kubernetes):\/{3}|\b(?:host|server|data source)=(?:tcp:)?)([\w.-]+)|(?<![\w./-])([\w.-]+):\d{2,5}\b/gi
 /** A word that names no service needs more evidence: `CACHE_BACKEND=memory` is no address. */
 const HOST_VARIABLE = /(?:host|hostname|server|addr|address|endpoint|broker)(?:e?s)?$/i
 const HOST_NAME = /^(?!(?:true|false)$)(?:[\d._-]*[a-z][\w.-]*|\d+(?:\.\d+){3})$/

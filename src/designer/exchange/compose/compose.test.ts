@@ -667,6 +667,7 @@ test.each([
   [`\${SCHEME}://board/socket`, true],
   ['//board/socket', true],
   ['dns:///board:50051', true],
+  ['xds:///board', true],
 ])('the address %s names the service “board”: %s', (address, isNamed) => {
   const { wiring } = imported(compose(`portal: { ports: [80], environment: { LINK: "${address}" } }`, 'board:'))
   expect(wiring.includes('portal > board')).toBe(isNamed)
