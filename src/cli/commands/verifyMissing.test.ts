@@ -49,6 +49,8 @@ test.each([
   ['2 attachments', true],
   ['4 January 2027 10:00 AM', true],
   ['2027/01/04 11:50:00 PM GMT+1', false],
+  ['2027/01/04 10:05:00 AM EST', false],
+  ['23:50 SENT', true],
   ['5 mins 3 secs', false],
 ])('whether the cell “%s” is listed as other work: %s', async (cell, isListed) => {
   const file = `Name,Link,Note\nAnn,"${SOLUTION}",\nBen,,${cell}`

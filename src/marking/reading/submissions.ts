@@ -37,7 +37,8 @@ const SUMMARY_LABEL =
  * Matches a cell that an export adds: a score, a duration such as "5 mins 3 secs", or a date in figures. A date in words
  * cannot be told from a student's note, so it is shown.
  */
-const FIGURE_OR_DATE = /^(?:\P{L}*(?:[AP]M)?(?: GMT\P{L}*)?|(?:\d+ (?:s|sec|min|h|hour|heure|day|jour)s? ?)+)$/u
+const FIGURE_OR_DATE =
+  /^(?:\P{L}*(?:[AP]M)?|\P{L}*:\d\d:\d\d(?: [AP]M)? [A-Z]{3,4}\P{L}*|(?:\d+ (?:s|sec|min|h|hour|heure|day|jour)s? ?)+)$/u
 
 /** `file` is the text of a file, or the cells of a spreadsheet. */
 export function readSubmissions(file: string | readonly Row[], choice: ColumnChoice = {}): Submissions {
