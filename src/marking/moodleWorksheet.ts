@@ -39,7 +39,7 @@ export function hasFeedback({ rows, feedbackIndex }: Worksheet, row: number): bo
 /** The worksheet with its grades filled in, and without its feedback. A grade that is not to change has an empty cell. */
 export function gradesUpload(worksheet: Worksheet, outcomes: readonly RowOutcome[]): Upload {
   const rows = fillRows(worksheet, outcomes)
-  const count = rows.filter(({ grade }) => grade !== null).length
+  const count = rows.filter((row) => row.grade !== null && !hasZeroAlready(row, worksheet)).length
   const conflictsWhere = (test: (grade: MoodleGrade) => boolean) =>
     outcomes.flatMap(({ name, grade, grade: { earlier, computed } }) =>
       earlier !== null && computed !== null && test(grade) ? [{ name, earlier, computed }] : [],
@@ -102,6 +102,10 @@ function fillRows(worksheet: Worksheet, outcomes: readonly RowOutcome[]): Filled
  */
 const STORED_ZERO = '0.00001'
 
+function hasZeroAlready({ cells, grade }: FilledRow, { gradeIndex }: Worksheet): boolean {
+  return grade === 0 && isGrade(cells[gradeIndex] ?? '', 0)
+}
+
 function formatUpload(worksheet: Worksheet, rows: readonly FilledRow[], withFeedback: boolean): string {
   const { gradeIndex, feedbackIndex } = worksheet
   const columns = worksheet.columns.filter(
@@ -109,9 +113,10 @@ function formatUpload(worksheet: Worksheet, rows: readonly FilledRow[], withFeed
   )
   const [idIndex, dateIndex] = [indexOfHeading(worksheet.columns, 'id'), indexOfHeading(worksheet.columns, 'modified')]
 
-  function formatCell({ cells, grade, feedback }: FilledRow, index: number): string {
+  function formatCell(row: FilledRow, index: number): string {
+    const { cells, grade, feedback } = row
     const cell = cells[index]?.trim() ?? ''
-    if (index === gradeIndex && grade === 0) return isGrade(cell, 0) ? '' : STORED_ZERO
+    if (index === gradeIndex && grade === 0) return hasZeroAlready(row, worksheet) ? '' : STORED_ZERO
     // Moodle's `unformat_float` accepts a decimal point in every language, but a comma only in some.
     if (index === gradeIndex) return String(grade ?? '')
     if (index === feedbackIndex) return toHtml(feedback)

@@ -190,6 +190,7 @@ test('both uploads write a zero that Moodle stores, unless it already has one', 
   expect(cellsOf('marks.csv', 1)).toEqual(['0', '0', '0', '0'])
 
   const { err } = await fill(csvFormatRows([headings, ...rows]), options)
+  expect(err).toContain('Grades filled in: 2. Rows without a grade to upload: 2.')
   expect(err).toContain('as you asked: Zoé 2 (20.00 in Moodle, 0 here).')
   expect(err).toContain('keep the feedback that they have in Moodle: Zoé 1, Zoé 2.')
 })
