@@ -107,7 +107,7 @@ function listDistinctNames(people: readonly Student[], language: Language): stri
   })
   return named.map(({ student, name, key }) => {
     const rowLabel = `${HEADINGS.row[language]} ${student.row}`
-    if (!name) return rowLabel
+    if (!name) return student.chosenIds?.join(' ').trim() || rowLabel
     const namesakes = named.filter((other) => other.key === key && other.student !== student)
     if (namesakes.length === 0) return name
     const hasOwnId = student.id !== '' && namesakes.every((other) => !isSameId(other.student.id, student.id))

@@ -80,6 +80,7 @@ test('with the name as the identifier, each student has one line, and the full t
 
 test.each([
   ['joins any names, under the longest', ['Dan;d@x.test;;solved', 'Daniel Smith;D@x.test;;'], ['Daniel Smith = 1']],
+  ['stands in for a missing name', [';k7;;solved', ';K7;;', ';;;failed'], ['k7 = 1', 'Row 4 = 0']],
   ['ignores spaces in a number', ['Ann;20 27;;solved', 'Anne;2027;;'], ['Anne = 1']],
   ['keeps the dots of an address', ['Ann;a.b@x.test;;solved', 'Bob;b.a@x.test;;'], ['Ann = 1', 'Bob = 0']],
   ['keeps the order of a number', ['Ann;20-27;;solved', 'Bob;27-20;;'], ['Ann = 1', 'Bob = 0']],
