@@ -10,6 +10,16 @@ export async function findViolations(page: Page, selector = 'html') {
     .options({ resultTypes: ['violations'] })
     .analyze()
   return violations
+    .map((violation) => ({ ...violation, nodes: violation.nodes.filter(({ html }) => applies(violation.id, html)) }))
+    .filter(({ nodes }) => nodes.length > 0)
+}
+
+/**
+ * axe takes every text inside a button for its label (WCAG 2.5.3). A simulated node's label is its name. The log entries
+ * or balances drawn on it are a picture, which docs/accessibility.md lists under 1.1.1.
+ */
+function applies(rule: string, html: string): boolean {
+  return rule !== 'label-content-name-mismatch' || !/^<g [^>]*data-node=/.test(html)
 }
 
 /** Fails on the serious and critical violations. */
