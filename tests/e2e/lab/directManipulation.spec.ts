@@ -16,7 +16,7 @@ const actionLabels = actionTexts.en
  * it can reach seconds.
  */
 const LONG_DELAY = /^\+([2-9]00\sms|[\d.]+\ss)$/
-const DELAY_MARKER = /^message \d+ delayed by ([2-9]00\sms|[\d.]+\ss) at 6\.007\ss\b/
+const DELAY_MARKER = /^message \d+ delayed by ([2-9]00\sms|[\d.]+\ss) at 6\.007\ss(, delay)?$/
 
 const atPlayhead = (label: string) => actionLabels.withTime(label, PLAYHEAD_US)
 const menuItem = (page: Page, name: string) => page.getByRole('menuitem', { name, exact: true })
