@@ -97,7 +97,7 @@ function requireSameAssignment(newer: ClassFile, older: ClassFile | null): void 
 
 /** The open archive may have the former work of a student who has submitted since. */
 function requireSameSubmissions(newer: ClassFile, older: ClassFile | null): void {
-  // The same date is spelled otherwise in another language.
+  // Each language writes the same date differently.
   const dateOf = ({ submittedAt = '' }: Submission) => toUploadDate(submittedAt)
   const formerDates = new Map(older?.submissions.map((row) => [row.keys[0], dateOf(row)]))
   const changed = newer.submissions.filter((row) => {
