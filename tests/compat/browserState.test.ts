@@ -17,6 +17,7 @@ import state1_7_0 from './browserState/1.7.0.json' with { type: 'json' }
 import state1_8_0 from './browserState/1.8.0.json' with { type: 'json' }
 import state1_9_0 from './browserState/1.9.0.json' with { type: 'json' }
 import state1_10_0 from './browserState/1.10.0.json' with { type: 'json' }
+import state2_0_0 from './browserState/2.0.0.json' with { type: 'json' }
 import state5a7d3795 from './browserState/5a7d3795.json' with { type: 'json' }
 import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
@@ -61,6 +62,7 @@ test.each([
   ['1.5.0', state1_5_0, 2],
   ['1.8.0', state1_8_0, 1],
   ['1.10.0', state1_10_0, 1],
+  ['2.0.0', state2_0_0, 1],
 ])('the last session of %s keeps its branches', async (_, state, branchCount) => {
   const session = await parseSession(state.localStorage['faultline.last'], loadPattern)
   expect(session).toMatchObject({ ignored: [], history: { tree: { branches: { length: branchCount } } } })
@@ -272,6 +274,13 @@ test('of the runs of 1.10.0, only that design gets the notice of another engine'
   ])
 })
 
+test('the draft that was reset in 2.0.0 can still be restored', async () => {
+  expect((await openTab(state2_0_0)).readDraft('token-bucket')).toMatchObject({
+    text: expect.stringMatching(/^export default/),
+    replaced: expect.stringMatching(/^\/\/ Before the reset/),
+  })
+})
+
 const historyEntries = [
   state1_0_0,
   state1_1_0,
@@ -283,6 +292,7 @@ const historyEntries = [
   state1_7_0,
   state1_8_0,
   state1_10_0,
+  state2_0_0,
 ]
   .flatMap(({ sessionStorage }) => Object.entries<string>(sessionStorage))
   .filter(([key]) => key.startsWith('faultline.entry.'))

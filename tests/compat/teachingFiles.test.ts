@@ -1,4 +1,4 @@
-// The plans, plan links, saved markings and progress files of releases b1056470, 1.1.0 and 1.8.0 to 1.10.0 must keep opening.
+// The plans, plan links, saved markings and progress files of releases b1056470, 1.1.0 and 1.8.0 to 2.0.0 must keep opening.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -162,6 +162,19 @@ test.each(['marking-rows.json', 'marking-missing.json'])(
 test('a marking of 1.10.0 keeps its entries for a design, a link with no engine or a newer one, and each kind of unread work', async () => {
   const adjusted = { earned: 0.75, comment: 'Seen.', isOutdated: false }
   expect((await reopenMarking('marking-unread.json', 1)).rows).toEqual(Array(9).fill(adjusted))
+})
+
+test('a marking of 2.0.0 keeps its identifier and every entry', async () => {
+  const { rows } = await reopenMarking('marking-identifier.json', 1)
+  expect(readMarkingFile(read('marking-identifier.json')).choice).toEqual({ ids: ['B'] })
+  expect(rows.filter(({ isOutdated }) => isOutdated)).toEqual([])
+  expect(rows.slice(0, 5).map(({ earned, comment }) => [earned, comment])).toEqual([
+    [0.75, 'The first one counts.'],
+    [0.75, 'The first one counts.'],
+    [0.5, ''],
+    [0.5, ''],
+    [0.25, 'Try a partition.'],
+  ])
 })
 
 test.each([
