@@ -2,6 +2,7 @@
 
 import type { AnyStateMachine, ContextFrom } from 'xstate'
 import type { Intervention } from '../sim/intervention.ts'
+import type { Wording } from '../sim/interventions/wording/wording.ts'
 import type { Json } from '../sim/json.ts'
 import type { Possibilities } from '../sim/machine/applySettings.ts'
 import type { Role as NodeRole, Program } from '../sim/model.ts'
@@ -9,7 +10,7 @@ import type { NodeMachine } from '../sim/node.ts'
 import type { NodeSnapshot } from '../sim/replay/nodeSnapshot.ts'
 import type { RunSnapshot } from '../sim/replay/runSnapshot.ts'
 import type { Settings } from '../sim/run.ts'
-import type { TraceEvent } from '../sim/trace.ts'
+import type { InstanceId } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { MessageName } from '../text/messageNames.ts'
 import type { Parameter } from './parameter.ts'
@@ -62,7 +63,8 @@ export interface StateStyle {
 
 /**
  * What happens along each arrow of a statechart, in about six words, by the paths of its states: `closed -> open`. The
- * key `* -> open` serves the arrows that consist only of the machine's top-level transitions, and have no entry.
+ * key `* -> open` serves the arrows that consist only of the machine's top-level transitions, and have no entry. The key
+ * `closed -> open: trip` gives the transitions on that event an arrow of their own, even if they have no target.
  */
 export type ArrowWords = Readonly<Record<string, LocalizedText>>
 
@@ -94,18 +96,31 @@ export interface Label {
   readonly states?: readonly string[]
 }
 
-/** A statechart of which a node runs one numbered instance per task, as an orchestrator does for each saga. */
-export interface Instances {
-  /** What one instance is called. */
-  readonly title: LocalizedText
-  readonly machine: AnyStateMachine
+/** How a statechart is displayed: a node's own, or that of its instances. */
+export interface ChartDisplay {
+  /**
+   * The style of each state, by its name in the trace. Nested states need entries too, because the statechart shows
+   * them.
+   */
   readonly states: Readonly<Record<string, StateStyle>>
-  readonly arrows?: ArrowWords
-  /** Returns the instances whose state can be read from one of the node's trace events, each with that state. */
-  statesIn(event: TraceEvent): readonly (readonly [instance: number, state: string])[]
+  /** The words of its statechart. An arrow that has none shows its events and guards. */
+  arrows?(settings: Settings, variant: string): ArrowWords
+  /** Says which of its machine's events and guards a run allows. Its statechart leaves out the others. */
+  possible?(settings: Settings, variant: string, lines: readonly Intervention[]): Possibilities
 }
 
-export interface Role<Context = unknown> extends NodeRole {
+/** A flat statechart of which a node runs one instance for each message, request or saga (see `instanceChart`). */
+export interface Instances extends ChartDisplay {
+  /** What an instance is, such as “Saga”. */
+  readonly title: LocalizedText
+  readonly machine: AnyStateMachine
+  /** Returns an instance's display name. Default: its title and its id, as in “Saga #2”. */
+  name?(id: InstanceId, nodes: Pick<Wording, 'nameOf' | 'sentenceNameOf'>): LocalizedText
+  /** By event, the types of the messages that it stands for. Default: the type with the event's own name. */
+  readonly causes?: Readonly<Record<string, readonly string[]>>
+}
+
+export interface Role<Context = unknown> extends NodeRole, ChartDisplay {
   readonly machine: NodeMachine<Context> | Program
   /** Chooses the icon, in pictures and in the Network view. Default: `client` for a client, and otherwise `server`. */
   readonly kind?: NodeKind
@@ -123,15 +138,6 @@ export interface Role<Context = unknown> extends NodeRole {
    * that reads `now` needs `timeOfDay`, which skew affects too.
    */
   readonly clock?: 'none' | 'monotonic' | 'timeOfDay'
-  /**
-   * The style of each state, by its name in the trace. Nested states need entries too, because the statechart shows
-   * them.
-   */
-  readonly states: Readonly<Record<string, StateStyle>>
-  /** The words of its statechart. An arrow that has none shows its events and guards. */
-  arrows?(settings: Settings, variant: string): ArrowWords
-  /** Says which of its machine's events and guards a run allows. Its statechart leaves out the others. */
-  possible?(settings: Settings, variant: string, lines: readonly Intervention[]): Possibilities
   /** Titles of the fields that `show` returns. A field without a title appears under its key. */
   readonly fields?: Readonly<Record<string, LocalizedText>>
   /** By field: the display names of its values, or of the values in its record. */
@@ -144,9 +150,9 @@ export interface Role<Context = unknown> extends NodeRole {
   isRemoved?(node: string, snapshot: Pick<RunSnapshot, 'nodes'>): boolean
   /** For a client: the log and a violation's evidence quote the values that its operations return. */
   readonly showsResults?: true
-  /** For a node whose state is that of one of its tasks: names that task, such as “t1”, from the fields that it shows. */
+  /** For a node whose state is that of one of its transactions: names that one, such as “t1”, from the fields that it shows. */
   subjectOf?(node: NodeSnapshot | undefined): string | undefined
-  /** The inspector shows this statechart above the node's own. */
+  /** This statechart is shown before the node's own. */
   readonly instances?: Instances
   /** Parameters that the role adds after the pattern's own. */
   readonly parameters?: readonly Parameter[]

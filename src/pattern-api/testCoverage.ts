@@ -5,7 +5,7 @@ import type { ChartTransition, Trigger } from '../sim/machine/statechart.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { Situation } from './definePattern.ts'
 
-/** Transition names, as `transitionName` formats them, by role. */
+/** Transition names, as `transitionName` formats them, by role. Those of its `instances` are under `roleInstance`. */
 export type Transitions = Readonly<Record<string, readonly string[]>>
 
 /** A short run written to take transitions that no situation takes. */

@@ -86,4 +86,9 @@ export const effects = {
   ) => {},
   /** Adds a note to the trace. */
   note: (_: unknown, _params: EffectParams['note']) => {},
+  /**
+   * Records a step of one of the node's statechart instances, for its chart. When the node handles an event, it is
+   * executed after the last sync. It does not change the run.
+   */
+  recordInstance: (_: unknown, _params: EffectParams['recordInstance']) => {},
 }

@@ -47,6 +47,29 @@ export type DropReason = 'partition' | 'cut' | 'loss' | 'crashed' | 'away' | 'in
  */
 export type Untested = 'notExercised' | 'stillBroken' | 'tooEarly' | 'suspended'
 
+/** Tells apart the instances of a statechart that one node runs, such as the messages of a queue. */
+export type InstanceId = number | string
+
+/** What became of one instance of a statechart. A start and a recovery have no `previous` state and no transitions. */
+export interface InstanceStep {
+  readonly instance: InstanceId
+  readonly kind: 'started' | 'moved' | 'recovered'
+  readonly previous: string | null
+  readonly state: string
+  /** The ids of the transitions that it took, in order. */
+  readonly transitions: readonly number[]
+  /** At its start, the id of the client's operation that it serves, if there is one. */
+  readonly operation?: number | undefined
+}
+
+export interface InstanceRecord {
+  /** In µs. It can be earlier than the event that carries the record. */
+  readonly t: number
+  readonly node: string
+  readonly cause: number | undefined
+  readonly step: InstanceStep
+}
+
 interface EventBase {
   /** Virtual time, in integer µs. */
   readonly t: number
@@ -60,6 +83,11 @@ interface EventBase {
    * not written to trace files.
    */
   readonly untested?: Readonly<Record<string, Untested>>
+  /**
+   * Internal, and not written to trace files either: the steps of statechart instances that were recorded about then,
+   * on any node.
+   */
+  readonly instances?: readonly InstanceRecord[]
 }
 
 interface MessageEventBase<T extends TraceTypes> extends EventBase {

@@ -99,12 +99,14 @@ function addFields(hash: JsonHash, event: TraceEvent): void {
   }
 }
 
+const UNWRITTEN_FIELDS: ReadonlySet<string> = new Set(['cause', 'untested', 'instances'])
+
 function addAnyFields(hash: JsonHash, event: TraceEvent): void {
   hash.addText(',"type":')
   hash.addValue(event.type)
   for (const key in event) {
     const value = event[key as keyof TraceEvent]
-    if (value === undefined || key === 't' || key === 'type' || key === 'cause' || key === 'untested') continue
+    if (value === undefined || key === 't' || key === 'type' || UNWRITTEN_FIELDS.has(key)) continue
     if (key === 'due' && isSending(event)) continue
     hash.addNextKey(key)
     if (key === 'due') hash.addThousandths(value as number)

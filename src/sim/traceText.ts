@@ -7,7 +7,7 @@ import { isSending, type TraceEvent } from './trace.ts'
  * omitted. traceHash.ts hashes the same characters, so a change here must be made there too.
  */
 export function traceLine(event: TraceEvent): string {
-  const { t, type, cause: _, untested: __, ...rest } = event
+  const { t, type, cause: _, untested: __, instances: ___, ...rest } = event
   const fields: Record<string, unknown> = { t: t / US_PER_MS, type, ...rest }
   if ('due' in event) fields.due = isSending(event) ? undefined : event.due / US_PER_MS
   return JSON.stringify(fields)

@@ -3,8 +3,9 @@
 // states are exempt.
 import { type TestCoverage, type Transitions, transitionName } from '../../src/pattern-api/testCoverage.ts'
 import type { Coverage } from '../../src/sim/coverage.ts'
-import { hasStatechart, statechartOf } from '../../src/sim/machine/statechart.ts'
+import { statechartOf } from '../../src/sim/machine/statechart.ts'
 import type { Model } from '../../src/sim/model.ts'
+import { listMachines } from './machines.ts'
 
 // Vitest caches this list of files. If it misses a new one, run `npx vitest --clearCache`.
 const files = import.meta.glob<TestCoverage>('../../src/patterns/*/content/coverage.ts', {
@@ -26,11 +27,10 @@ function formatEntries(transitions: Transitions): string[] {
   return Object.entries(transitions).flatMap(([role, names]) => names.map((name) => formatEntry(role, name)))
 }
 
-function splitByCoverage({ roles }: Model, coverage: Coverage): { reached: string[]; missed: string[] } {
+function splitByCoverage(model: Model, coverage: Coverage): { reached: string[]; missed: string[] } {
   const reached: string[] = []
   const missed: string[] = []
-  for (const [role, { machine }] of Object.entries(roles)) {
-    if (!hasStatechart(machine)) continue
+  for (const { owner: role, machine } of listMachines(model)) {
     for (const transition of statechartOf(machine).transitions) {
       if (transition.derived) continue
       const list = coverage[role]?.[transition.id] === undefined ? missed : reached

@@ -9,12 +9,13 @@ import { simulateSituation } from '../../src/pattern-parts/testing/simulate.ts'
 import { registry } from '../../src/patterns/registry.ts'
 import { subjectOf } from '../../src/runs/judging/subject.ts'
 import { RANDOM_KINDS, randomInterventions } from '../../src/sim/check/randomInterventions.ts'
-import { hasStatechart, statechartOf } from '../../src/sim/machine/statechart.ts'
+import { statechartOf } from '../../src/sim/machine/statechart.ts'
 import { randomStream } from '../../src/sim/random.ts'
 import type { Run } from '../../src/sim/run.ts'
 import { createSimulation } from '../../src/sim/simulation.ts'
 import { US_PER_S } from '../../src/sim/time.ts'
 import { sampleSize } from '../tools/level.ts'
+import { listMachines } from './machines.ts'
 import { choicesFor, findRuledOutTaken } from './ruledOut.ts'
 
 /** The number of runs for each choice of the settings concerned. */
@@ -24,8 +25,8 @@ const FAULTS = 8
 
 const patterns = await Promise.all(registry.map(async ({ load }) => (await load()).default))
 const declaring = patterns.flatMap((pattern) =>
-  Object.entries(pattern.roles).flatMap(([id, role]) =>
-    role.possible ? { name: `${pattern.card.id}, ${id}`, pattern, role } : [],
+  listMachines(pattern).flatMap(({ owner, machine, display }) =>
+    display.possible ? { name: `${pattern.card.id}, ${owner}`, pattern, machine, display } : [],
   ),
 )
 
@@ -45,29 +46,31 @@ function withAndWithoutOperator(run: Run): Run[] {
   return interventions.length === run.interventions.length ? [run] : [run, { ...run, interventions }]
 }
 
-describe.each(declaring)('$name', ({ pattern, role }) => {
+describe.each(declaring)('$name', ({ pattern, machine, display }) => {
   test('`possible` names only the machine’s events and guards', () => {
-    assert(hasStatechart(role.machine))
-    const { transitions } = statechartOf(role.machine)
+    const { transitions } = statechartOf(machine)
     const names = transitions.flatMap(({ source, trigger, guard }) => {
       const own = [guard, 'name' in trigger && trigger.name]
       return [...own, ...own.map((name) => `${source}: ${name}`), `not ${guard}`]
     })
-    const choices = choicesFor(pattern, role).map(
+    const choices = choicesFor(pattern, display).map(
       ({ variant, parameters }) => [resolveSettings(pattern, variant, parameters), variant] as const,
     )
-    const declared = choices.flatMap((choice) => Object.keys(role.possible?.(...choice, []) ?? {}))
+    const declared = choices.flatMap((choice) => Object.keys(display.possible?.(...choice, []) ?? {}))
     expect(declared.filter((name) => !names.includes(name))).toEqual([])
   })
 
   test('no random run takes a transition that its chart leaves out', () => {
-    for (const choice of choicesFor(pattern, role))
+    for (const choice of choicesFor(pattern, display))
       for (let seed = 1; seed <= RUNS; seed++)
         for (const run of withAndWithoutOperator(drawRun(pattern, choice, seed))) {
           const settings = resolveSettings(pattern, run.variant, run.parameters)
-          const { advance, coverage } = createSimulation(run, pattern, settings)
+          const { advance, coverage, trace } = createSimulation(run, pattern, settings)
           advance(run.until)
-          expect(findRuledOutTaken(pattern, { run, settings, coverage: coverage() }), formatRunCommand(run)).toEqual([])
+          expect(
+            findRuledOutTaken(pattern, { run, settings, trace, coverage: coverage() }),
+            formatRunCommand(run),
+          ).toEqual([])
         }
   })
 })

@@ -1,34 +1,39 @@
 // Checks what a role's `possible` leaves out of its statechart against the transitions that a run takes.
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import type { Parameter } from '../../src/pattern-api/parameter.ts'
-import type { Role } from '../../src/pattern-api/role.ts'
+import type { ChartDisplay, Role } from '../../src/pattern-api/role.ts'
 import { appliesToVariant, resolveSettings } from '../../src/pattern-api/settings.ts'
 import { transitionName } from '../../src/pattern-api/testCoverage.ts'
 import type { RunResult } from '../../src/pattern-parts/testing/simulate.ts'
-import { applySettings } from '../../src/sim/machine/applySettings.ts'
+import type { Coverage } from '../../src/sim/coverage.ts'
 import { hasStatechart, type Statechart, statechartOf } from '../../src/sim/machine/statechart.ts'
 import type { ParameterValue, Run, Settings } from '../../src/sim/run.ts'
+import { chartOfRun } from '../../src/view/statechart/chartOfRun.ts'
+import { listMachines, withInstances } from './machines.ts'
 
 /** Returns the chart that the inspector draws for a run, or undefined if the role has none. */
 export function chartWith(
-  { machine, possible }: Role,
+  role: Role,
   settings: Settings,
-  { variant, interventions }: Pick<Run, 'variant' | 'interventions'>,
+  run: Pick<Run, 'variant' | 'interventions'>,
 ): Statechart | undefined {
-  if (!hasStatechart(machine)) return undefined
-  const chart = statechartOf(machine)
-  return possible ? applySettings(chart, possible(settings, variant, interventions)) : chart
+  return hasStatechart(role.machine) ? chartOfRun(statechartOf(role.machine), role, settings, run).chart : undefined
+}
+
+type Result = Pick<RunResult, 'run' | 'settings' | 'coverage' | 'trace'>
+
+/** Returns the transitions that a run's nodes and their instances took. */
+export function wholeCoverage(pattern: Pattern, { run, settings, coverage, trace }: Result): Coverage {
+  return withInstances(coverage, trace, pattern.topology(settings, run.variant, run.seed))
 }
 
 /** Returns the transitions that the run took, although its charts leave them out. */
-export function findRuledOutTaken(
-  { roles }: Pattern,
-  { run, settings, coverage }: Pick<RunResult, 'run' | 'settings' | 'coverage'>,
-): string[] {
-  return Object.entries(roles).flatMap(([id, role]) =>
-    (chartWith(role, settings, run)?.transitions ?? [])
-      .filter((transition) => transition.ruledOut && coverage[id]?.[transition.id] !== undefined)
-      .map((transition) => `Role “${id}”, \`possible\`: the run takes “${transitionName(transition)}”.`),
+export function findRuledOutTaken(pattern: Pattern, result: Result): string[] {
+  const coverage = wholeCoverage(pattern, result)
+  return listMachines(pattern).flatMap(({ owner, machine, display }) =>
+    chartOfRun(statechartOf(machine), display, result.settings, result.run)
+      .chart.transitions.filter((transition) => transition.ruledOut && coverage[owner]?.[transition.id] !== undefined)
+      .map((transition) => `Role “${owner}”, \`possible\`: the run takes “${transitionName(transition)}”.`),
   )
 }
 
@@ -38,7 +43,7 @@ export type Choice = Pick<Run, 'variant' | 'parameters'>
 export const SCRIPTS: readonly Run['interventions'][] = [[], [{ kind: 'do', node: 'any', action: 'any', at: 0 }]]
 
 /** Returns, in each variant, a choice of parameters for each different answer of the role's `possible` and `arrows`. */
-export function choicesFor(pattern: Pattern, { possible, arrows }: Role): Choice[] {
+export function choicesFor(pattern: Pattern, { possible, arrows }: ChartDisplay): Choice[] {
   return pattern.variants.flatMap(({ id: variant }) => {
     const answerTo = (parameters: Settings) => {
       const settings = resolveSettings(pattern, variant, parameters)

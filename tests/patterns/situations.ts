@@ -43,7 +43,7 @@ import { findGrammarFaults } from './grammar.ts'
 import { testHarms } from './harms.ts'
 import { testImpacts } from './impacts.ts'
 import { loadPicture, toRecordedRun } from './pictures.ts'
-import { chartWith, findRuledOutTaken } from './ruledOut.ts'
+import { chartWith, findRuledOutTaken, wholeCoverage } from './ruledOut.ts'
 import { type PictureSample, samplesAt } from './sample.ts'
 import { findUnstyledMessages } from './shape/roles.ts'
 import { testShowMe } from './showMe.ts'
@@ -223,13 +223,13 @@ function expectTransitionsCovered(pattern: Pattern): void {
       ...result.trace.filter(({ type }) => type === 'limit'),
       ...findGuaranteeViolations(pattern, result).map((claim) => `${claim} is violated although its assumptions hold.`),
       ...findRuledOutTaken(pattern, result),
-      ...findMissedTargets(pattern, run.reaches ?? {}, result.coverage),
+      ...findMissedTargets(pattern, run.reaches ?? {}, wholeCoverage(pattern, result)),
     ]
     expect.soft(problems, `${file}, run ${index + 1}`).toEqual([])
     return result
   })
   const results = [...pattern.situations.map(({ id }) => simulateSituation(pattern, id)), ...targeted]
-  const coverage = results.map((result) => result.coverage).reduce(mergeCoverage, {})
+  const coverage = results.map((result) => wholeCoverage(pattern, result)).reduce(mergeCoverage, {})
   const where = `${file} (export const coverage: TestCoverage = { runs, unreached })`
   expect(findCoverageProblems(pattern, declared, coverage), where).toEqual([])
 }

@@ -7,6 +7,7 @@ import { countCancelledTimer } from './cancelledTimers.ts'
 import { toVirtualDuration, withRate } from './clock.ts'
 import { completeOperation, crash, leave } from './crash.ts'
 import { afterCrash, countRecords, eraseRecord, isSynced, writeRecord } from './disk.ts'
+import { isInstanceRecord, recordInstance } from './instances.ts'
 import { eventCount, Halt, type Kernel, schedule } from './kernel.ts'
 import { send } from './network.ts'
 import { record } from './record.ts'
@@ -123,6 +124,8 @@ function executeEffect(
     case 'note':
       record(kernel, { type: 'note', node: node.id, text: params.text })
       return
+    case 'recordInstance':
+      return recordInstance(kernel, node.id, params)
     default:
       throw new Halt('machine', node.id, `the action ${name} is not an effect that a node can use`)
   }
@@ -171,9 +174,9 @@ function handleDiskFull(kernel: Kernel, node: NodeRuntime, remainingActions: rea
   const cause = record(kernel, { type: 'disk.failed', node: node.id, reason: 'full' })
   if (!node.roleDefinition.machine.events.includes('diskFull')) return crash(kernel, node, 'disk full')
   node.disk = afterCrash(node.disk)
-  // The machine has already taken its step, so the timers of its new state must still be set.
-  const nonEffects = remainingActions.filter(({ type }) => type !== 'effect')
-  executeActions(kernel, node, nonEffects)
+  // The machine has already taken its step, so the timers of its new state must still be set, and the step recorded.
+  const unaffected = remainingActions.filter((action) => action.type !== 'effect' || isInstanceRecord(action))
+  executeActions(kernel, node, unaffected)
   // The remaining actions may have made the node leave the cluster.
   if (node.status !== 'up') return
   // The failed sync takes as long as a successful one, and the machine then receives `diskFull`.

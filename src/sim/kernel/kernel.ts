@@ -124,6 +124,10 @@ export function append({ world, trace }: Kernel, event: NewEvent): MutableEvent 
   // Mutate the event instead of copying it. A copy would cost as much as all the other work done per event.
   const entry = event as MutableEvent
   entry.t = world.now
+  if (world.waitingRecords) {
+    entry.instances = [...world.waitingRecords]
+    world.waitingRecords = null
+  }
   trace.push(entry)
   return entry
 }

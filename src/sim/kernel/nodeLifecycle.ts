@@ -13,6 +13,7 @@ import { US_PER_MS } from '../time.ts'
 import { monotonicTime, timeOfDay } from './clock.ts'
 import { diskContents, syncDisk, unsyncedKeys, writeRecord } from './disk.ts'
 import { executeActions } from './effects.ts'
+import { isInstanceRecord } from './instances.ts'
 import { eventCount, Halt, type Kernel, nodeOf, runPatternCode, schedule, withCause } from './kernel.ts'
 import { refuse } from './kill.ts'
 import { LEAVE_ACTIONS, leavesAfterStep } from './membership.ts'
@@ -150,12 +151,21 @@ function stepNode(kernel: Kernel, node: NodeRuntime, item: ReadyItem): void {
     : machineActions
   node.snapshot = snapshot
   recordCoverage(kernel, node, transitions)
-  // Record the new state in the trace only after the step's last sync, so that a crash never undoes a change that was
-  // already shown.
-  if (actions.some(isSync))
-    return executeActions(kernel, node, actions.toSpliced(actions.findLastIndex(isSync) + 1, 0, REPORT_STATE))
+  if (actions.some(isSync)) return executeActions(kernel, node, reportAfterLastSync(actions))
   if (snapshot !== previous) recordVisibleState(kernel, node)
   executeActions(kernel, node, actions)
+}
+
+/**
+ * Records the new state of the node and of its instances only after the step's last sync, so that a crash never undoes a
+ * change that was already shown.
+ */
+function reportAfterLastSync(actions: readonly PendingEffect[]): PendingEffect[] {
+  const end = actions.findLastIndex(isSync) + 1
+  const ordered: PendingEffect[] = []
+  const reports: PendingEffect[] = [REPORT_STATE]
+  for (const action of actions.slice(0, end)) (isInstanceRecord(action) ? reports : ordered).push(action)
+  return ordered.concat(reports, actions.slice(end))
 }
 
 /**

@@ -14,7 +14,7 @@ import {
   type Topology,
 } from '../model.ts'
 import { type Random, randomStream, restoreStream } from '../random.ts'
-import type { Message } from '../trace.ts'
+import type { InstanceRecord, Message } from '../trace.ts'
 import { type Clock, PERFECT_CLOCK } from './clock.ts'
 import { type Disk, EMPTY_DISK } from './disk.ts'
 
@@ -172,6 +172,8 @@ export interface World {
   instantTally: { at: number; events: number }
   secondTally: { at: number; events: number }
   coverage: Coverage
+  /** The records that go on the next trace event, because their own instant had none. */
+  waitingRecords: readonly InstanceRecord[] | null
   halted: boolean
 }
 
@@ -226,6 +228,7 @@ export function createWorld(
     instantTally: { at: -1, events: 0 },
     secondTally: { at: -1, events: 0 },
     coverage: {},
+    waitingRecords: null,
     halted: false,
   }
 }

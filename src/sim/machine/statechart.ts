@@ -55,6 +55,8 @@ export interface ChartTransition {
   readonly derived: boolean
   /** Set by `applySettings` if no run with those settings can take it. */
   readonly ruledOut?: true
+  /** Set by `separateArrows` if its role has words for its event. */
+  readonly hasOwnArrow?: true
 }
 
 export interface Statechart {

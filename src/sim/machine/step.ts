@@ -1,7 +1,7 @@
 // A node's machine handles one event at a time. Each step returns the machine's new state and the actions to execute.
 import type { AnyMachineSnapshot } from 'xstate'
 import type { Json } from '../json.ts'
-import type { Message, Outcome } from '../trace.ts'
+import type { InstanceStep, Message, Outcome } from '../trace.ts'
 
 /** A machine event as the kernel delivers it. */
 export interface MachineEvent {
@@ -18,6 +18,7 @@ export interface EffectParams {
   complete: { readonly id: number; readonly outcome: Outcome; readonly value?: Json }
   work: { readonly durationMs: number; readonly then: MachineEvent }
   note: { readonly text: string }
+  recordInstance: InstanceStep
   /** Only for a learner's program: the records that its exercise does not declare, which stay out of the trace. */
   saveOwnRecords: Readonly<Record<string, Json>>
 }

@@ -6,7 +6,7 @@ import type { Statechart as Chart } from '../../sim/machine/statechart.ts'
 import type { Unreached } from '../../sim/machine/unreached.ts'
 import { centreOfBox } from '../geometry/boxes.ts'
 import { type Arrow, isArrowUnreached } from './arrows.ts'
-import { type ChartLayout, nameAreaOf, type StateBox, sourceBoxId } from './chartLayout.ts'
+import { type ChartLayout, nameAreaOf, placeLoopLabels, type StateBox, sourceBoxId } from './chartLayout.ts'
 import { describeState } from './describeState.ts'
 import { chooseEdgesToLabel, placeFloatingLabels } from './floatingLabels.ts'
 import type { Labeller } from './labeller.ts'
@@ -122,8 +122,13 @@ export const Statechart = memo(function Statechart(props: StatechartProps) {
           emphasis={inspected === null ? 'normal' : sourceBoxId(edge) === inspected ? 'strong' : 'dimmed'}
         />
       ))}
-      {boxes.map((box) => box.loop && <SelfLoop key={box.id} {...lookOf(box.loop)} box={box} label={box.loop.label} />)}
-      {edges.map((edge) => edge.label && <EdgeLabel key={edge.id} {...lookOf(edge)} label={edge.label} />)}
+      {boxes.map((box) => {
+        const loop = box.loops.find(({ id }) => taken.has(id)) ?? box.loops[0]
+        return loop && <SelfLoop key={box.id} {...lookOf(loop)} box={box} />
+      })}
+      {[...boxes.flatMap(placeLoopLabels), ...edges].map(
+        (edge) => edge.label && <EdgeLabel key={edge.id} {...lookOf(edge)} label={edge.label} />,
+      )}
       {floatingLabels.map((label) => (
         <EdgeLabel key={label.edge.id} {...lookOf(label.edge)} label={label} isFloating />
       ))}

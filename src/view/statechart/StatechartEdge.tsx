@@ -2,7 +2,7 @@
 import { curveBumpY, line } from 'd3-shape'
 import type { Tone } from '../../pattern-api/role.ts'
 import type { Box, Point } from '../geometry/boxes.ts'
-import { type Label, LOOP_WIDTH } from './boxContent.ts'
+import type { Label } from './boxContent.ts'
 import { LINE_HEIGHT } from './measureText.ts'
 import styles from './Statechart.module.css'
 import { toneStyle } from './StatechartBox.tsx'
@@ -70,10 +70,9 @@ export function EdgeLabel({ label, tone, highlighted, unreached, isFloating }: E
 
 interface SelfLoopProps extends ArrowLook {
   readonly box: Box
-  readonly label: Label | null
 }
 
-export function SelfLoop({ box: { x, y, width, height }, label, ...look }: SelfLoopProps) {
+export function SelfLoop({ box: { x, y, width, height }, ...look }: SelfLoopProps) {
   const right = x + width
   const centreY = y + height / 2
   return (
@@ -85,7 +84,6 @@ export function SelfLoop({ box: { x, y, width, height }, label, ...look }: SelfL
     >
       <path className={styles.edgeLine} d={`M${right} ${centreY - 6}c20-10 20 22 7 12`} />
       <path className={styles.arrowhead} d={`M${right} ${centreY + 6}l7-4v8z`} />
-      {label && <EdgeLabel {...look} label={{ ...label, x: right + LOOP_WIDTH, y: centreY - label.height / 2 }} />}
     </g>
   )
 }

@@ -1,5 +1,7 @@
-// Groups a statechart's transitions into arrows. Transitions with the same source and target share one.
+// Groups a statechart's transitions into arrows. Transitions with the same source and target share one, unless
+// their role has words for each.
 import { groups } from 'd3-array'
+import type { ArrowWords } from '../../pattern-api/role.ts'
 import { overrides } from '../../sim/machine/inferTransitions.ts'
 import type { ChartState, ChartTransition, Statechart } from '../../sim/machine/statechart.ts'
 import type { Unreached } from '../../sim/machine/unreached.ts'
@@ -27,11 +29,20 @@ export function isAncestor(outer: string, inner: string): boolean {
   return outer === '' || inner.startsWith(`${outer}.`)
 }
 
+/** Returns the chart in which each transition that has words for its event gets an arrow of its own. */
+export function separateArrows(chart: Statechart, words: ArrowWords): Statechart {
+  const transitions = chart.transitions.map((transition): ChartTransition => {
+    const separated = { ...transition, hasOwnArrow: true } as const
+    return movesOf(separated).some((move) => 'name' in transition.trigger && idOf(move) in words)
+      ? separated
+      : transition
+  })
+  return { ...chart, transitions }
+}
+
 /** Returns the chart's arrows. A transition that states inherit from their parent is drawn from each that can take it. */
 export function findArrows(chart: Statechart): Arrow[] {
-  const moves = chart.transitions
-    .filter(({ ruledOut }) => !ruledOut)
-    .flatMap((transition) => transition.targets.map((target) => ({ source: transition.source, target, transition })))
+  const moves = chart.transitions.filter(({ ruledOut }) => !ruledOut).flatMap(movesOf)
   const own = moves.filter((move) => !isInherited(move))
   const inherited = groups(moves.filter(isInherited), idOf).flatMap(([, group]) => {
     const spread = group.flatMap((move) =>
@@ -70,7 +81,16 @@ export function isArrowUnreached({ source, transitions }: Arrow, unreached: Unre
   return isSourceUnreached || transitions.every(({ id }) => unreached.transitions.has(id))
 }
 
-const idOf = ({ source, target }: Move): string => `${source || '*'} -> ${target}`
+/** A transition without a target is a loop if it has an arrow of its own, and is otherwise not drawn. */
+function movesOf(transition: ChartTransition): Move[] {
+  const { source, targets, hasOwnArrow } = transition
+  return (hasOwnArrow && targets.length === 0 ? [source] : targets).map((target) => ({ source, target, transition }))
+}
+
+function idOf({ source, target, transition: { hasOwnArrow, trigger } }: Move): string {
+  return `${source || '*'} -> ${target}${hasOwnArrow && 'name' in trigger ? `: ${trigger.name}` : ''}`
+}
+
 const isInherited = ({ source, target }: Move): boolean => source !== target && isAncestor(source, target)
 
 /** Of nested states, only the outermost that does not contain the target counts. */

@@ -10,8 +10,8 @@ import { type Statechart, statechartOf, UNNAMED } from '../../sim/machine/statec
 import { type Box, overlaps, type Point, pad } from '../geometry/boxes.ts'
 import { countCrossings } from './arrangement.ts'
 import { findArrows, isDerivedArrow } from './arrows.ts'
-import { LOOP_WIDTH, PADDING } from './boxContent.ts'
-import { type ChartLayout, nameAreaOf, type PlacedEdge, sourceBoxId } from './chartLayout.ts'
+import { PADDING } from './boxContent.ts'
+import { type ChartLayout, nameAreaOf, type PlacedEdge, placeLoopLabels, sourceBoxId } from './chartLayout.ts'
 import { fitFullChart, fitSmallChart } from './fitChart.ts'
 import { chooseEdgesToLabel, placeFloatingLabels } from './floatingLabels.ts'
 import { type ChartContent, createLabeller } from './labeller.ts'
@@ -105,7 +105,7 @@ function countInConfig({ states = {}, on = {}, after = {}, always, onDone }: Con
   }
 }
 
-const arrowsOf = ({ boxes, edges }: ChartLayout) => [...edges, ...boxes.flatMap(({ loop }) => loop ?? [])]
+const arrowsOf = ({ boxes, edges }: ChartLayout) => [...edges, ...boxes.flatMap(({ loops }) => loops)]
 
 /** Returns the rectangles that must not overlap: leaf states, the names of the others, loop labels and edge labels. */
 function obstaclesOf({ boxes, edges }: ChartLayout): { readonly name: string; readonly rect: Box }[] {
@@ -114,14 +114,7 @@ function obstaclesOf({ boxes, edges }: ChartLayout): { readonly name: string; re
       name: box.id,
       rect: box.isCompound ? pad(nameAreaOf(box, edges), -PADDING.y) : box,
     })),
-    ...boxes.flatMap(({ id, x, y, width, height, loop }) =>
-      loop?.label
-        ? {
-            name: `loop of ${id}`,
-            rect: { ...loop.label, x: x + width + LOOP_WIDTH, y: y + (height - loop.label.height) / 2 },
-          }
-        : [],
-    ),
+    ...boxes.flatMap(placeLoopLabels).map(({ id, label }) => ({ name: `loop ${id}`, rect: label })),
     ...edges.flatMap(({ id, label }) => (label ? [{ name: `label ${id}`, rect: label }] : [])),
   ]
 }
@@ -328,7 +321,7 @@ test.each([
   'leader-election, raftNode, raft {}',
   'circuit-breaker, breaker, rate {}',
   'two-phase-commit, participant, presumed-nothing {}',
-  'saga, orchestrator, instances, always',
+  'saga, orchestratorInstance, orchestration {}',
   'retry, service, immediate {}',
 ])('no arrows cross in %s', (title) => {
   const [, , content, chart] = shown.find(([name]) => name === title) ?? assert.fail()

@@ -1,5 +1,6 @@
 // Lays out a statechart: nested boxes, the edges between them, and labels that never overlap. The result is the same
 // everywhere, because text widths come from measureText.ts and not from the DOM.
+import { max, sum } from 'd3-array'
 import type { ChartState, Statechart } from '../../sim/machine/statechart.ts'
 import { type Box, boxAround, type Point, type Size } from '../geometry/boxes.ts'
 import { type Arrow, findArrows, isAncestor } from './arrows.ts'
@@ -28,10 +29,10 @@ export interface StateBox extends Box {
   /** Whether it contains other boxes. */
   readonly isCompound: boolean
   readonly content: BoxContent
-  readonly loop: Loop | null
+  readonly loops: readonly Loop[]
 }
 
-/** The arrow of a state's self-transitions, on the right of its box. */
+/** An arrow of a state's self-transitions, on the right of its box. Several share one curve, and stack their labels. */
 export interface Loop extends Arrow {
   readonly label: Label | null
 }
@@ -63,9 +64,27 @@ export function sourceBoxId({ source, target }: Arrow): string {
   return isAncestor(source, target) ? `${source}${ANY_STATE}` : source
 }
 
-/** Returns the arrows that start at a box, with its loop. */
-export function arrowsFrom({ id, loop }: StateBox, { edges }: ChartLayout): Arrow[] {
-  return [...edges.filter((edge) => sourceBoxId(edge) === id), ...(loop ? [loop] : [])]
+/** Returns the arrows that start at a box, with its loops. */
+export function arrowsFrom({ id, loops }: StateBox, { edges }: ChartLayout): Arrow[] {
+  return [...edges.filter((edge) => sourceBoxId(edge) === id), ...loops]
+}
+
+const heightOfLabels = (loops: readonly Loop[]) => sum(loops, ({ label }) => label?.height)
+
+/** Returns the loops of a box that have a label, with its position. */
+export function placeLoopLabels({
+  x,
+  y,
+  width,
+  height,
+  loops,
+}: StateBox): (Arrow & { readonly label: Point & Label })[] {
+  const top = y + (height - heightOfLabels(loops)) / 2
+  return loops.flatMap(({ label, ...arrow }, index) =>
+    label
+      ? { ...arrow, label: { ...label, x: x + width + LOOP_WIDTH, y: top + heightOfLabels(loops.slice(0, index)) } }
+      : [],
+  )
 }
 
 /** Returns the area of a compound state's name: its top left corner, or the right one if an edge is in the way. */
@@ -102,7 +121,7 @@ interface MeasuredBox extends Size {
   readonly state: ChartState
   readonly isAnyState: boolean
   readonly content: BoxContent
-  readonly loop: Loop | null
+  readonly loops: readonly Loop[]
   /** The layout of its children, or null if it has none. */
   readonly level: Level | null
   readonly children: readonly MeasuredBox[]
@@ -151,17 +170,17 @@ function sideOf({ edgeIndex, parent, to }: EdgeSegment, { edges }: LayoutContext
 }
 
 function measureBox(context: LayoutContext, state: ChartState): MeasuredBox {
-  const { chart, loops, labeller, style, labels, side } = context
+  const { chart, labeller, style, labels, side } = context
   const childStates = chart.states.filter(({ parent }) => parent === state.path)
-  const loop = loops.find(({ source }) => source === state.path) ?? null
+  const loops = context.loops.filter(({ source }) => source === state.path)
   const content = measureBoxContent(labeller.title(state), labeller.condition(state), style.maxTitleWidth)
-  const leaf = { state, isAnyState: false, content, loop, level: null, children: [], ...sizeOf(content) }
+  const leaf = { state, isAnyState: false, content, loops, level: null, children: [], ...sizeOf(content) }
   if (childStates.length === 0) return leaf
   const segments = context.segments.filter(({ parent }) => parent === state.path)
   const children = childStates.map((childState) => measureBox(context, childState))
   if (segments.some(({ from }) => from === ANY_STATE)) {
     const anyState = measureBoxContent(labeller.anyState, '', style.maxTitleWidth)
-    children.unshift({ ...leaf, isAnyState: true, content: anyState, loop: null, ...sizeOf(anyState) })
+    children.unshift({ ...leaf, isAnyState: true, content: anyState, loops: [], ...sizeOf(anyState) })
   }
   const level = layOutLevel({
     children: new Map(children.map((child) => [idOf(child), outerSize(child)])),
@@ -202,11 +221,11 @@ function paddingOf({ parent }: ChartState, title: Size) {
     : { ...FRAME_PADDING, top: title.height + FRAME_PADDING.top }
 }
 
-/** Returns the size of a box including its initial marker and its loop. */
+/** Returns the size of a box including its initial marker and its loops. */
 function outerSize(box: MeasuredBox): Size {
-  const { width, height, loop } = box
-  const loopWidth = loop ? LOOP_WIDTH + (loop.label?.width ?? 0) : 0
-  return { width: markerWidthOf(box) + width + loopWidth, height: Math.max(height, loop?.label?.height ?? 0) }
+  const { width, height, loops } = box
+  const loopWidth = max(loops, ({ label }) => LOOP_WIDTH + (label?.width ?? 0)) ?? 0
+  return { width: markerWidthOf(box) + width + loopWidth, height: Math.max(height, heightOfLabels(loops)) }
 }
 
 const markerWidthOf = ({ state, isAnyState }: MeasuredBox) => (state.initial && !isAnyState ? INITIAL_MARKER_WIDTH : 0)
@@ -218,7 +237,7 @@ function runLayout(context: LayoutContext): ChartLayout {
   const labels: (Point | null)[] = context.edges.map(() => null)
 
   function place(box: MeasuredBox, x: number, y: number): void {
-    const { state, isAnyState, content, loop, level, children, width, height } = box
+    const { state, isAnyState, content, loops, level, children, width, height } = box
     // The root state gets a box only if the machine has no other states.
     if (state.parent !== null || isAnyState || !level) {
       boxes.push({
@@ -226,7 +245,7 @@ function runLayout(context: LayoutContext): ChartLayout {
         state,
         isAnyState,
         content,
-        loop,
+        loops,
         isCompound: level !== null,
         x,
         y,

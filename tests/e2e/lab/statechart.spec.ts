@@ -129,14 +129,40 @@ test('the steps follow the saga that was picked', async ({ page }) => {
     '#/saga?situation=orchestrator-returns&at=440ms',
     'orchestrator',
   )
-  for (const name of ['#1', '#2']) await dialog.getByRole('radio', { name }).check()
-  for (const told of [/running/, /running → running.*Stock/, /running → running.*Payment/, /running → completed/]) {
+  await expect(dialog).toHaveAccessibleName('Saga #1')
+  await dialog.getByRole('combobox', { name: 'Follow' }).selectOption({ label: 'Saga #2 (running)' })
+  for (const told of [
+    /running → node crashed/,
+    /running.*recovered from the disk/,
+    /running → running.*Stock/,
+    /running → running.*Payment/,
+    /running → completed/,
+  ]) {
     await next.click()
     await expect(dialog.locator('[aria-live]')).toContainText(told)
   }
   await expect(dialog).toHaveAccessibleName('Saga #2')
   await expect(current).toHaveAccessibleName(/^completed/)
   await expect(next).toBeDisabled()
+})
+
+test('the chart opens on the user’s own saga, and says when a crash has lost it', async ({ page }) => {
+  const lab = labOf(page)
+  await lab.open(
+    '#/saga?progressLog=off&requestRate=20&until=4s&at=1s&do=crash+orchestrator+at+1.1s&do=restart+orchestrator+at+2s',
+  )
+  await page.getByRole('button', { name: 'Place an order' }).click()
+  await lab.pause()
+  await lab.seek(1.09)
+  await lab.node('orchestrator').press('Enter')
+  const figure = lab.inspector.getByRole('figure').first()
+  await expect(figure).toHaveAccessibleName('Saga #23')
+  await expect(figure.getByRole('option').first()).toHaveText(/^Saga #1\d \(running/)
+  await lab.seek(1.5)
+  await expect(figure).toContainText(detailTexts.en.notes.crashed)
+  await lab.seek(2)
+  await expect(figure).toContainText(detailTexts.en.notes.lost)
+  await expect(figure.getByRole('button', { name: /current state/ })).toHaveCount(0)
 })
 
 test('on the projector, a node’s menu opens its chart, and closing it returns to the same step', async ({ page }) => {
@@ -183,6 +209,19 @@ async function projectChart(page: Page, step: string, node: RegExp) {
 
 const FENCING = 'split-brain?story=leader-who-overslept&step=fencing-token'
 
+test('the projector shows a saga first, and can switch to its orchestrator', async ({ page }) => {
+  const { dialog, told, current } = await projectChart(
+    page,
+    'saga?story=last-step-first&step=fully-compensated',
+    /^Orchestrator/,
+  )
+  await expect(dialog).toHaveAccessibleName('Saga #2')
+  await expect(told).toContainText('compensating → compensated')
+  await dialog.getByRole('radio', { name: 'Orchestrator' }).check()
+  await expect(dialog).toHaveAccessibleName('Statechart of the orchestrator')
+  await expect(current).toHaveAccessibleName(/^idle/)
+})
+
 test('two transitions of one instant each get their step, in both directions', async ({ page }) => {
   const { told, current } = await projectChart(page, FENCING, /^Server A, /)
   await expect(told).toContainText('fenced off → follower')
@@ -219,7 +258,7 @@ test('the speaker window steps through a projected chart, which has no code', as
 
 test('a crashed node’s chart says why no state is lit', async ({ page }) => {
   const { dialog, current, previous } = await enlarge(page, '#/leader-election?do=crash+n1+at+1s&at=1s', 'n1')
-  const note = dialog.getByText(detailTexts.en.crashed)
+  const note = dialog.getByText(detailTexts.en.notes.crashed)
   await expect(note).toBeInViewport()
   await expect(current).toHaveCount(0)
   await previous.click()

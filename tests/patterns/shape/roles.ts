@@ -10,12 +10,13 @@ import { startMachine, stateName } from '../../../src/sim/machine/adapter.ts'
 import { hasStatechart, statechartOf } from '../../../src/sim/machine/statechart.ts'
 import { createSimulation } from '../../../src/sim/simulation.ts'
 import { FRENCH_NODE_NAMES } from '../../../src/text/nodeNames.ts'
+import { listMachines } from '../machines.ts'
 import { findChartWordProblems } from './chartWords.ts'
 import { findDuplicateIds } from './definition.ts'
 
 export function findRoleProblems(pattern: Pattern): string[] {
   return [
-    ...Object.entries(pattern.roles).flatMap(([role, { machine, states }]) => checkStateStyles(role, machine, states)),
+    ...listMachines(pattern).flatMap(({ owner, machine, display }) => checkStateStyles(owner, machine, display.states)),
     ...findChartWordProblems(pattern),
     ...pattern.variants.flatMap(({ id }) =>
       [checkTopology, checkNodeNames, checkCharts].flatMap((check) => check(pattern, id)),

@@ -76,5 +76,28 @@ export const coverage: TestCoverage = {
       ],
       untilMs: 3500,
     },
+    {
+      reaches: { orchestratorInstance: ['executing: on refused [firstStep] -> compensated'] },
+      variant: 'orchestration',
+      parameters: { requestRate: 0 },
+      interventions: ['do order refuseNext at 0s', 'ask client order at 0s'],
+      untilMs: 500,
+    },
+    // Replies are so slow that a compensation succeeds while its earlier errors are still on their way.
+    ...[
+      { failing: 'order', refusing: 'stock', reaches: 'stuck: on compensated [firstStep] -> compensated' },
+      { failing: 'stock', refusing: 'payment', reaches: 'stuck: on compensated -> compensating' },
+    ].map(({ failing, refusing, reaches }) => ({
+      reaches: { orchestratorInstance: [reaches] },
+      variant: 'orchestration',
+      parameters: { requestRate: 0 },
+      interventions: [
+        `do ${refusing} refuseNext at 0s`,
+        'ask client order at 0s',
+        `fail 100% at ${failing} from 230ms to 4s`,
+        `delay +5s on ${failing}->orchestrator from 230ms`,
+      ],
+      untilMs: 11_000,
+    })),
   ],
 }

@@ -15,7 +15,7 @@ import { choreographedFields, createChoreographedMachine } from '../protocol/cho
 import { clientFields, clientMachine } from '../protocol/client.ts'
 import { serviceFields } from '../protocol/localTransactions.ts'
 import { orchestratedServiceMachine } from '../protocol/orchestratedService.ts'
-import { orchestratorFields, orchestratorMachine, phasesIn } from '../protocol/orchestrator.ts'
+import { orchestratorFields, orchestratorMachine } from '../protocol/orchestrator.ts'
 import { readerFields, readerMachine } from '../protocol/reader.ts'
 import { sagaMachine } from '../protocol/sagaMachine.ts'
 import { EXAMPLES } from '../protocol/steps.ts'
@@ -172,8 +172,7 @@ export const roles: Readonly<Record<string, Role>> = {
       title: { en: 'Saga', fr: 'Saga' },
       machine: sagaMachine,
       states: SAGA_STYLES,
-      arrows: SAGA_ARROWS,
-      statesIn: phasesIn,
+      arrows: () => SAGA_ARROWS,
     },
     actions: { resolve },
     show: orchestratorFields.show,

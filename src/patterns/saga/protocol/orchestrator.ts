@@ -8,7 +8,6 @@ import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
 import type { SagaSettings } from '../parameters.ts'
 import { keyOf, sagaOfKey } from './ledger.ts'
 import { CLIENT, type Outcome, type Reply, type Request } from './messages.ts'
@@ -20,10 +19,10 @@ import {
   type SagaAction,
   type SagaEvent,
   sagaAt,
-  stepSaga,
+  sagaChart,
 } from './sagaMachine.ts'
 import { servicesOf } from './steps.ts'
-import { cancelTimer, type SagaTrace, type StepRetry, send, startTimer } from './trace.ts'
+import { cancelTimer, type StepRetry, send, startTimer } from './trace.ts'
 
 type OpenPhase = Exclude<Phase, Outcome>
 
@@ -40,8 +39,8 @@ const isOutcome = (phase: Phase): phase is Outcome => phase === 'completed' || p
 
 /** Stores the new state of a saga. Of a finished saga, only the outcome is kept. */
 function store({ open, byPhase, outcomes }: Context, id: number, saga: Saga): Partial<Context> {
-  const from = open.get(id)?.value
-  const to = saga.value
+  const from = open.get(id)?.state
+  const to = saga.state
   if (from === to) return { open: open.set(id, saga) }
   const others = from && !isOutcome(from) ? { ...byPhase, [from]: byPhase[from].filter((one) => one !== id) } : byPhase
   if (isOutcome(to)) return { open: open.delete(id), byPhase: others, outcomes: outcomes.set(id, to) }
@@ -50,7 +49,7 @@ function store({ open, byPhase, outcomes }: Context, id: number, saga: Saga): Pa
 }
 
 function perform({ settings, services }: Context, id: number, saga: Saga, action: SagaAction): readonly Effect[] {
-  const phase = saga.value
+  const phase = saga.state
   const { step } = saga.context
   switch (action) {
     case 'logProgress':
@@ -71,8 +70,9 @@ function perform({ settings, services }: Context, id: number, saga: Saga, action
 function dispatch(context: Context, id: number, event: SagaEvent): HandlerResult<Context> {
   const before = context.open.get(id)
   if (!before) return {}
-  const { saga, actions } = stepSaga(before, event)
-  return { update: store(context, id, saga), effects: actions.flatMap((action) => perform(context, id, saga, action)) }
+  const { actions, records, ...saga } = sagaChart.step(id, before.state, before.context, event)
+  const effects = actions.flatMap((action) => perform(context, id, saga, action))
+  return { update: store(context, id, saga), effects: [...effects, ...records] }
 }
 
 /** A reply from any service but that of the current step is late or duplicated, so it is ignored. */
@@ -89,7 +89,12 @@ function handleRequest(context: Context, { message: { saga: id } }: Received<Req
   const saga = sagaAt({ phase: 'executing', step: 0 }, context.services.length, context.settings.attempts)
   return {
     update: store(context, id, saga),
-    effects: [...perform(context, id, saga, 'logProgress'), accept, ...perform(context, id, saga, 'sendCommand')],
+    effects: [
+      ...perform(context, id, saga, 'logProgress'),
+      accept,
+      ...perform(context, id, saga, 'sendCommand'),
+      sagaChart.start(id, id),
+    ],
   }
 }
 
@@ -106,14 +111,24 @@ function recover({ settings, disk }: NodeInput<SagaSettings>): Context {
   return context
 }
 
+function resume(context: Context): Effect[] {
+  return [
+    // A crash can come after a saga's outcome has reached the disk, and before it has been recorded.
+    ...[...context.outcomes].map(([id, outcome]) => sagaChart.recover(id, outcome)),
+    ...[...context.open].flatMap(([id, saga]) => [
+      sagaChart.recover(id, saga.state),
+      ...(saga.state === 'stuck' ? [] : perform(context, id, saga, 'sendCommand')),
+    ]),
+  ]
+}
+
 type Event = Received<Request | Reply> | StepRetry | Signal<'resolve'>
 
 /** The node's own state summarizes its sagas: it is the most serious phase that any of them is in. */
 export const orchestratorMachine = reducerMachine<Context, Event, SagaSettings>({
   id: 'orchestrator',
   start: recover,
-  onStart: (context) =>
-    [...context.open].flatMap(([id, saga]) => (saga.matches('stuck') ? [] : perform(context, id, saga, 'sendCommand'))),
+  onStart: resume,
   on: {
     request: handleRequest,
     done: handleReply,
@@ -143,17 +158,3 @@ export const orchestratorFields = shownFields(({ byPhase }: Context) => ({
   rollingBack: byPhase.compensating,
   needsHuman: byPhase.stuck,
 }))
-
-/** Returns the sagas that one of the orchestrator's trace events mentions, each with its phase. */
-export function phasesIn(event: TraceEvent<SagaTrace>): readonly (readonly [saga: number, phase: string])[] {
-  if (event.type === 'message.sent') {
-    const { message } = event
-    if (message.type === 'result') return [[message.saga, message.outcome]]
-    if (message.type === 'execute') return [[message.saga, 'executing']]
-    if (message.type === 'compensate') return [[message.saga, 'compensating']]
-  }
-  if (event.type !== 'node.context') return []
-  const { underWay = [], rollingBack = [], needsHuman = [] } = orchestratorFields.changedBy(event)
-  const byPhase: Context['byPhase'] = { executing: underWay, compensating: rollingBack, stuck: needsHuman }
-  return Object.entries(byPhase).flatMap(([phase, sagas]) => sagas.map((saga) => [saga, phase] as const))
-}

@@ -1,6 +1,6 @@
 // Takes every transition of the saga statechart, for a saga of three steps with two attempts each.
 import { expect, test } from 'vitest'
-import { type Phase, type SagaEvent, sagaAt, stepSaga } from './sagaMachine.ts'
+import { type Phase, type SagaEvent, sagaAt, sagaChart } from './sagaMachine.ts'
 
 const EVENTS: Readonly<Record<string, SagaEvent>> = {
   stepError: { type: 'error', of: 'execute' },
@@ -29,11 +29,8 @@ test.each<[Phase, number, string, string, string]>([
   ['stuck', 1, 'compensated', 'compensating 0', NEXT],
   ['stuck', 0, 'compensated', 'compensated 0', END],
 ])('%s at step %i, on “%s”, becomes %s', (phase, step, events, expectedState, expectedActions) => {
-  const { saga, actions } = events
-    .split(' ')
-    .reduce<ReturnType<typeof stepSaga>>(({ saga }, type) => stepSaga(saga, EVENTS[type] ?? ({ type } as SagaEvent)), {
-      saga: sagaAt({ phase, step }, 3, 2),
-      actions: [],
-    })
-  expect([`${saga.value} ${saga.context.step}`, actions.join(' ')]).toEqual([expectedState, expectedActions])
+  let saga = { ...sagaAt({ phase, step }, 3, 2), actions: [] as readonly string[] }
+  for (const type of events.split(' '))
+    saga = sagaChart.step(1, saga.state, saga.context, EVENTS[type] ?? ({ type } as SagaEvent))
+  expect([`${saga.state} ${saga.context.step}`, saga.actions.join(' ')]).toEqual([expectedState, expectedActions])
 })

@@ -3,10 +3,10 @@
 // Cj … C1 (Garcia-Molina & Salem 1987 §4).
 // Simplified: there is no pivot (Richardson §4.3.2), so any step can be rejected and any step can be compensated.
 
-import { assign, type SnapshotFrom, setup } from 'xstate'
+import { assign, setup } from 'xstate'
 import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { instanceChart, reducerActions, type StateOf } from '../../../pattern-parts/node/instances.ts'
 import type { Json } from '../../../sim/json.ts'
-import { stepMachine } from '../../../sim/machine/adapter.ts'
 import { isSagaKey } from './ledger.ts'
 import type { Command } from './messages.ts'
 
@@ -25,8 +25,7 @@ export type SagaEvent =
   | { readonly type: 'done' | 'refused' | 'compensated' | 'retry' | 'resolve' }
   | { readonly type: 'error'; readonly of: Command['type'] }
 
-/** The actions that the orchestrator performs for the saga. */
-const ACTIONS = { logProgress: () => {}, sendCommand: () => {}, reportOutcome: () => {} }
+const ACTIONS = reducerActions('logProgress', 'sendCommand', 'reportOutcome')
 
 export type SagaAction = keyof typeof ACTIONS
 
@@ -96,8 +95,14 @@ export const sagaMachine = setup({
   },
 })
 
-export type Saga = SnapshotFrom<typeof sagaMachine>
-export type Phase = Saga['value']
+export const sagaChart = instanceChart(sagaMachine, ACTIONS)
+
+export type Phase = StateOf<typeof sagaMachine>
+
+export interface Saga {
+  readonly state: Phase
+  readonly context: SagaContext
+}
 
 /** A record of the progress log. */
 export type Progress = { readonly phase: Phase; readonly step: number }
@@ -112,13 +117,5 @@ export function parseProgress(key: string, value: Json | undefined): Progress | 
 
 /** Returns a saga that has just sent its first command for the given step. It runs no entry action. */
 export function sagaAt({ phase, step }: Progress, stepCount: number, maxAttempts: number): Saga {
-  return sagaMachine.resolveState({ value: phase, context: { step, stepCount, attempts: 1, errors: 0, maxAttempts } })
-}
-
-export function stepSaga(saga: Saga, event: SagaEvent): { readonly saga: Saga; readonly actions: SagaAction[] } {
-  const { snapshot, actions } = stepMachine(sagaMachine, saga, event)
-  return {
-    saga: snapshot as Saga,
-    actions: actions.flatMap((action) => (action.type === 'effect' ? [action.name as SagaAction] : [])),
-  }
+  return { state: phase, context: { step, stepCount, attempts: 1, errors: 0, maxAttempts } }
 }

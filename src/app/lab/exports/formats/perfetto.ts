@@ -171,7 +171,7 @@ function* convertEvent(event: NonOperationEvent, pidOf: (node: string) => number
     case 'node.context':
       return
     default: {
-      const { t: _, type, cause: __, untested: ___, node, ...args } = event
+      const { t: _, type, cause: __, untested: ___, instances: ____, node, ...args } = event
       return yield instant(type, pidOf(node), LIFECYCLE_TID, args)
     }
   }

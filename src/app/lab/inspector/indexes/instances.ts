@@ -1,62 +1,125 @@
-// An index of the statechart instances that a node runs, such as the sagas of an orchestrator.
-import type { Instances } from '../../../../pattern-api/role.ts'
-import { forcesReentry, stimulusOf } from '../../../../sim/machine/inferTransitions.ts'
-import { statechartOf } from '../../../../sim/machine/statechart.ts'
-import { countBefore, createIncrementalReader } from '../../../../sim/replay/incrementalReader.ts'
-import type { StateChange } from './stateChanges.ts'
+// An index of the statechart instances that a node runs, such as the sagas of an orchestrator, from their records.
+import type { Statechart } from '../../../../sim/machine/statechart.ts'
+import { createIncrementalReader } from '../../../../sim/replay/incrementalReader.ts'
+import { partitionPoint } from '../../../../sim/replay/partitionPoint.ts'
+import type { InstanceId, InstanceRecord, InstanceStep, TraceEvent } from '../../../../sim/trace.ts'
+import { findArrows } from '../../../../view/statechart/arrows.ts'
 
-export interface InstanceChange extends StateChange {
-  readonly instance: number
-  readonly state: string
+/** A recorded step, or what a crash did. It is `crashed` while the node is down, and `lost` if the node restarts without it. */
+export interface InstanceChange extends Pick<InstanceStep, 'instance' | 'previous' | 'transitions'> {
+  /** In µs. */
+  readonly t: number
+  readonly cause: number | undefined
+  readonly kind: InstanceStep['kind'] | 'crashed' | 'lost'
+  readonly state: string | null
+  readonly isEnd: boolean
 }
 
-interface InstanceIndex {
-  /** The id of the trace event for each entry of `recent`. */
-  readonly ids: number[]
-  /** The last change of each of the most recently changed instances, newest first. */
-  readonly recent: (readonly InstanceChange[])[]
-  /** The last change of every instance. */
-  readonly latest: Map<number, InstanceChange>
+/** The time from an instance's first change to its end, in µs. An id can start again, as after a duplicated request. */
+interface Life {
+  readonly instance: InstanceId
+  readonly start: number
+  end: number
 }
 
-const MAX_RECENT = 4
+export interface InstanceIndex {
+  /** Every list is in order of time. */
+  readonly changes: Map<InstanceId, InstanceChange[]>
+  readonly lives: Life[]
+  readonly ends: InstanceChange[]
+  /** The changes from one state to another. */
+  readonly moves: InstanceChange[]
+  /** The first instance that served each operation. */
+  readonly byOperation: Map<number, InstanceId>
+  /** What has not ended by the last event that was read. */
+  readonly open: Map<InstanceId, Life>
+}
 
-/** Indexes the instances' changes of state. A re-entry is inferred from a message that its trigger makes the node send. */
-export function indexInstances(node: string, { machine, statesIn }: Pick<Instances, 'machine' | 'statesIn'>) {
-  const chart = statechartOf(machine)
+/** Indexes the changes that `chart` draws. */
+export function indexInstances(node: string, chart: Statechart) {
+  const finalStates = new Set(chart.states.filter(({ kind }) => kind === 'final').map(({ path }) => path))
+  const drawn = new Set(findArrows(chart).flatMap(({ transitions }) => transitions.map(({ id }) => id)))
+
+  function readRecord(index: InstanceIndex, { t, cause, step }: InstanceRecord): void {
+    const { instance, kind, previous, state, transitions, operation } = step
+    const isEnd = finalStates.has(state)
+    if (kind === 'moved' && !transitions.some((id) => drawn.has(id))) return
+    if (kind === 'recovered' && isEnd && !index.open.has(instance)) return
+    if (operation !== undefined && !index.byOperation.has(operation)) index.byOperation.set(operation, instance)
+    add(index, { t, cause, instance, kind, previous, state, transitions, isEnd })
+  }
+
+  const isRestart = (event: TraceEvent | undefined) => event?.type === 'node.restarted' && event.node === node
+  const isCrash = (event: TraceEvent) => event.type === 'node.crashed' && event.node === node
+
   return createIncrementalReader<InstanceIndex>(
-    () => ({ ids: [], recent: [], latest: new Map() }),
-    ({ ids, recent, latest }, event, id, events) => {
-      if ((event.type === 'message.sent' ? event.from : 'node' in event && event.node) !== node) return
-      if (event.type === 'node.crashed') {
-        latest.clear()
-        ids.push(id)
-        recent.push([])
-      }
-      const { t, cause } = event
-      const stimulus = event.type === 'message.sent' && cause !== undefined && stimulusOf(events.at(cause))
-      for (const [instance, state] of statesIn(event)) {
-        const last = latest.get(instance)
-        const isReentry = stimulus && cause !== last?.cause && forcesReentry(chart, state, stimulus)
-        if (state === last?.state && !isReentry) continue
-        const change = { instance, previous: last?.state ?? null, state, t, cause }
-        latest.set(instance, change)
-        const others = (recent.at(-1) ?? []).filter((other) => other.instance !== instance)
-        ids.push(id)
-        recent.push([change, ...others].slice(0, MAX_RECENT))
-      }
+    () => ({ changes: new Map(), lives: [], ends: [], moves: [], byOperation: new Map(), open: new Map() }),
+    (index, event, id, events) => {
+      for (const record of event.instances ?? []) if (record.node === node) readRecord(index, record)
+      if (isCrash(event)) interrupt(index, event, 'crashed', [...index.open.keys()])
+      if (!isRestart(event)) return
+      // A starting node records what it has recovered in the same instant.
+      const recovered = new Set<InstanceId>()
+      for (let next = id; events.at(next)?.t === event.t; next++)
+        for (const { node: owner, step } of events.at(next)?.instances ?? [])
+          if (owner === node && step.kind === 'recovered') recovered.add(step.instance)
+      interrupt(
+        index,
+        event,
+        'lost',
+        [...index.open.keys()].filter((instance) => !recovered.has(instance)),
+      )
     },
+    (event) => event.instances !== undefined || isCrash(event) || isRestart(event),
   )
 }
 
-/** Returns the most recently changed instances within the first `eventCount` trace events, newest first. */
-export function recentInstances({ ids, recent }: InstanceIndex, eventCount: number): readonly InstanceChange[] {
-  return recent[countBefore(ids, eventCount) - 1] ?? []
+function interrupt(
+  index: InstanceIndex,
+  { t, cause }: TraceEvent,
+  kind: 'crashed' | 'lost',
+  ids: readonly InstanceId[],
+): void {
+  for (const instance of ids) {
+    const previous = index.changes.get(instance)?.findLast(({ state }) => state !== null)?.state ?? null
+    add(index, { t, cause, instance, kind, previous, state: null, transitions: [], isEnd: kind === 'lost' })
+  }
 }
 
-/** Returns the changes of an instance in order, or those of all if none is given. */
-export function listInstanceChanges({ recent }: InstanceIndex, instance?: number): InstanceChange[] {
-  return recent.flatMap(([change]) =>
-    change && (instance === undefined || change.instance === instance) ? change : [],
-  )
+function add({ changes, lives, ends, moves, open }: InstanceIndex, change: InstanceChange): void {
+  const { t, instance, kind, previous, state, isEnd } = change
+  const earlier = changes.get(instance)
+  if (earlier) earlier.push(change)
+  else changes.set(instance, [change])
+  if (kind === 'moved' && state !== previous) moves.push(change)
+  let life = open.get(instance)
+  if (!life) {
+    life = { instance, start: t, end: Number.POSITIVE_INFINITY }
+    lives.push(life)
+    open.set(instance, life)
+  }
+  if (!isEnd) return
+  life.end = t
+  ends.push(change)
+  open.delete(instance)
+}
+
+const countUntil = (changes: readonly InstanceChange[], t: number): number =>
+  partitionPoint(changes.length, (index) => (changes[index] as InstanceChange).t > t)
+
+/** Returns the last of the changes up to and including `t` (µs). */
+export function changeAt(changes: readonly InstanceChange[] | undefined, t: number): InstanceChange | undefined {
+  return changes?.[countUntil(changes, t) - 1]
+}
+
+/** Returns the instances that have started and not ended at `t` (µs), oldest first. */
+export function listUnfinished({ lives }: InstanceIndex, t: number): InstanceId[] {
+  return lives.filter(({ start, end }) => start <= t && t < end).map(({ instance }) => instance)
+}
+
+/** Returns up to `count` of the instances that are over at `t` (µs), the last to end first. */
+export function listFinished({ ends, changes }: InstanceIndex, t: number, count: number): InstanceId[] {
+  const end = countUntil(ends, t)
+  const latest = ends.slice(Math.max(0, end - count), end).reverse()
+  return latest.filter((change) => changeAt(changes.get(change.instance), t) === change).map(({ instance }) => instance)
 }

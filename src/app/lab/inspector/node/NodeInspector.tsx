@@ -57,14 +57,7 @@ export function NodeInspector({ pattern, run, topology, spec, children }: Props)
       {(role.instances || hasStatechart(role.machine)) && (
         <StatechartFold choice={hasWrittenChart(role) ? 'writtenChartOpen' : 'statechartOpen'}>
           {role.instances && (
-            <InstanceSection
-              pattern={pattern}
-              node={node}
-              spec={spec}
-              role={role}
-              instances={role.instances}
-              eventCount={snapshot.index}
-            >
+            <InstanceSection pattern={pattern} run={run} spec={spec} role={role} instances={role.instances}>
               {(live) => <StatechartFigure live={live} />}
             </InstanceSection>
           )}

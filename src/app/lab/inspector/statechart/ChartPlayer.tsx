@@ -64,7 +64,7 @@ function handleKey(event: KeyboardEvent, steps: Steps): void {
   const isOn = (selector: string) => target instanceof Element && target.matches(selector)
   const direction = STEP_KEYS[key]
   if (direction && !isOn('input, [data-scrolls=true]')) step(steps, direction)
-  else if (key === ' ' && !isOn('input, button, summary')) usePlayback.getState().toggle()
+  else if (key === ' ' && !isOn('input, button, select, summary')) usePlayback.getState().toggle()
   else return
   event.preventDefault()
 }

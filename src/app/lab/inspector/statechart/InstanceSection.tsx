@@ -1,79 +1,91 @@
-// The live statechart of one of the instances that a node runs, such as one saga of an orchestrator. It follows the
-// instance that changed last, unless the user picks another recent one.
-import { type ReactNode, useMemo, useState } from 'react'
+// The live statechart of one of the instances that a node runs, such as one saga of an orchestrator.
+import { type ReactNode, useMemo } from 'react'
 import type { Instances, Role } from '../../../../pattern-api/role.ts'
+import { recording } from '../../../../session/store.ts'
 import { activeStates } from '../../../../sim/machine/inferTransitions.ts'
-import { statechartOf } from '../../../../sim/machine/statechart.ts'
 import type { NodeSpec } from '../../../../sim/model.ts'
-import type { NodeSnapshot } from '../../../../sim/replay/nodeSnapshot.ts'
-import { createLabeller } from '../../../../view/statechart/labeller.ts'
-import { Segmented } from '../../../ui/components/Segmented.tsx'
-import { useMessages } from '../../../ui/i18n/messages.ts'
-import { indexInstances, listInstanceChanges, recentInstances } from '../indexes/instances.ts'
+import type { InstanceId } from '../../../../sim/trace.ts'
+import { findTakenArrows } from '../../../../view/statechart/arrows.ts'
+import { useWording } from '../../../display/narration/useWording.ts'
+import { useFrame } from '../../../display/playback/useFrame.ts'
+import { useText, useTexts } from '../../../ui/i18n/messages.ts'
+import { detailTexts } from '../detailTexts.ts'
+import { changeAt, type InstanceChange, indexInstances } from '../indexes/instances.ts'
 import { useTraceIndex } from '../indexes/useTraceIndex.ts'
 import type { InspectorProps } from '../props.ts'
-import { LastTransition } from './LastTransition.tsx'
+import { InstancePicker } from './InstancePicker.tsx'
+import { InstanceTransition } from './InstanceTransition.tsx'
 import type { LiveChart } from './liveChart.ts'
-import css from './Statechart.module.css'
-import { useLastTransition } from './useLastTransition.ts'
+import { useChartOfRun } from './useChartOfRun.ts'
+import { useShownInstance } from './useShownInstance.ts'
 import { useSteps } from './useSteps.ts'
 
-interface Props extends Pick<InspectorProps, 'pattern'> {
+interface Props extends Pick<InspectorProps, 'pattern' | 'run'> {
   readonly spec: NodeSpec
   readonly role: Role
   readonly instances: Instances
-  readonly node: NodeSnapshot
-  /** The number of trace events up to the playhead. */
-  readonly eventCount: number
   readonly children: (live: LiveChart) => ReactNode
 }
 
-export function InstanceSection({ pattern, spec, role, instances, node, eventCount, children }: Props) {
-  const { language } = useMessages()
-  const [picked, pick] = useState<string | null>(null)
-  const chart = statechartOf(instances.machine)
-  const labeller = useMemo(() => createLabeller(instances, language), [instances, language])
-  const tone = useMemo(() => (state: string) => instances.states[state]?.tone ?? 'neutral', [instances])
-  const index = useTraceIndex(useMemo(() => indexInstances(spec.id, instances), [spec.id, instances]))
-  const recent = recentInstances(index, eventCount)
-  const followed = recent.find(({ instance }) => String(instance) === picked)
-  const changes = listInstanceChanges(index, followed?.instance)
-  const steps = useSteps(changes.map(({ t }) => t))
-  const shown = changes[steps.index] ?? followed ?? recent[0]
-  const active = useMemo(() => (shown ? activeStates(chart, shown.state) : new Set<string>()), [chart, shown])
-  const last = useLastTransition(chart, shown)
-  const title = instances.title[language]
-  const name = shown ? `${title} #${shown.instance}` : title
-  const choices = recent
-    .toSorted((a, b) => a.instance - b.instance)
-    .map(({ instance }) => ({ value: String(instance), title: `#${instance}` }))
-  function follow(instance: string): void {
+export function InstanceSection({ pattern, run, spec, role, instances, children }: Props) {
+  const details = useTexts(detailTexts)
+  const text = useText()
+  const wording = useWording()
+  const { t } = useFrame()
+  const drawing = useChartOfRun(instances.machine, instances, { pattern, run })
+  const { chart, labeller } = drawing
+  const index = useTraceIndex(useMemo(() => indexInstances(spec.id, chart), [spec.id, chart]))
+  const [shown, pick] = useShownInstance({ index, isEndless: chart.states.every(({ kind }) => kind !== 'final') })
+  const changes = (shown === undefined ? undefined : index.changes.get(shown)) ?? []
+  const steps = useSteps(changes.map((change) => change.t))
+  const change = changes[steps.index] ?? changeAt(changes, t)
+  const { active, highlighted, arrows, taken } = useMemo(() => {
+    const ids = change?.transitions ?? []
+    const arrows = findTakenArrows(chart, ids, new Set([change?.previous ?? '']))
+    const active = change?.state ? activeStates(chart, change.state) : new Set<string>()
+    return { active, highlighted: new Set(ids), arrows, taken: new Set(arrows.map(({ id }) => id)) }
+  }, [chart, change])
+
+  const nameOf = (id: InstanceId) =>
+    instances.name ? text(instances.name(id, wording)) : details.instance(text(instances.title), id)
+  const titleOf = (state: string) => {
+    const style = instances.states[state]
+    return style ? text(style.title) : state
+  }
+  const describeState = (last: InstanceChange | undefined) =>
+    last?.state ? titleOf(last.state) : details.noState[reasonForNoState(last)]
+  function follow(instance: InstanceId): void {
     pick(instance)
     steps.setStop(undefined)
   }
-  const caption = (
-    <>
-      {shown && choices.length > 1 && (
-        <div className={css.instances}>
-          <Segmented label={title} value={String(shown.instance)} choices={choices} onChange={follow} />
-        </div>
-      )}
-      <LastTransition pattern={pattern} spec={spec} role={role} chart={chart} labeller={labeller} last={last} />
-    </>
-  )
-  const { highlighted, taken } = last
+  const name = shown === undefined ? text(instances.title) : nameOf(shown)
   return children({
+    ...drawing,
     heading: name,
     name,
-    chart,
-    wholeChart: chart,
-    labeller,
-    tone,
     active,
     highlighted,
     taken,
     steps,
-    isCrashed: !shown && node.status === 'crashed',
-    caption,
+    note: change?.state ? undefined : reasonForNoState(change),
+    picker: shown !== undefined && (
+      <InstancePicker index={index} shown={shown} nameOf={nameOf} describeState={describeState} onPick={follow} />
+    ),
+    caption: change && (
+      <InstanceTransition
+        pattern={pattern}
+        spec={spec}
+        role={role}
+        change={change}
+        arrows={arrows}
+        labeller={labeller}
+        titleOf={titleOf}
+      />
+    ),
   })
+}
+
+function reasonForNoState(change: InstanceChange | undefined): NonNullable<LiveChart['note']> {
+  if (change) return change.kind === 'lost' ? 'lost' : 'crashed'
+  return recording().events.start > 0 ? 'notLoaded' : 'notStarted'
 }

@@ -1,10 +1,11 @@
 // An enlarged statechart, which fills the window and can be played.
+import type { ReactNode } from 'react'
 import { usePlayback } from '../../../../session/playback/playback.ts'
 import { Dialog } from '../../../ui/dialog/Dialog.tsx'
 import { useScreenHas } from '../../../ui/state/screenMode.ts'
 import { ChartPlayer } from './ChartPlayer.tsx'
-import { CrashNote } from './CrashNote.tsx'
 import type { LiveChart } from './liveChart.ts'
+import { NoStateNote } from './NoStateNote.tsx'
 import css from './StatechartDialog.module.css'
 import { TransitionDetails } from './TransitionDetails.tsx'
 import { ZoomableChart, type ZoomableChartProps } from './ZoomableChart.tsx'
@@ -12,18 +13,26 @@ import { ZoomableChart, type ZoomableChartProps } from './ZoomableChart.tsx'
 interface Props {
   readonly live: LiveChart
   readonly chartProps: ZoomableChartProps
+  /** Switches to the node's other chart. */
+  readonly switcher?: ReactNode
   onClose(): void
 }
 
-export function StatechartDialog({ live, chartProps, onClose }: Props) {
+export function StatechartDialog({ live, chartProps, switcher, onClose }: Props) {
   const playing = usePlayback((playback) => playback.playing)
   const isProjected = useScreenHas('slides')
   return (
     <Dialog title={live.name} width="window" onClose={onClose}>
       <div className={css.layout} data-projected={isProjected}>
         <ChartPlayer steps={live.steps} />
-        <ZoomableChart {...chartProps}>{live.isCrashed && <CrashNote />}</ZoomableChart>
+        <ZoomableChart {...chartProps}>
+          <NoStateNote note={live.note} />
+        </ZoomableChart>
         <div className={css.side}>
+          <div className={css.choices}>
+            {switcher}
+            {live.picker}
+          </div>
           {/* A screen reader announces the last transition after a step, but not during playback. */}
           <div className={css.lastTransition} aria-live={playing ? 'off' : 'polite'} aria-atomic>
             {live.caption}

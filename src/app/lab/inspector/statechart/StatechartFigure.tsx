@@ -6,8 +6,8 @@ import { useSize } from '../../../../view/useSize.ts'
 import { IconButton } from '../../../ui/components/IconButton.tsx'
 import { useTexts } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'
-import { CrashNote } from './CrashNote.tsx'
 import type { LiveChart } from './liveChart.ts'
+import { NoStateNote } from './NoStateNote.tsx'
 import css from './Statechart.module.css'
 import { StatechartDialog } from './StatechartDialog.tsx'
 import { TransitionDetails } from './TransitionDetails.tsx'
@@ -25,7 +25,7 @@ export function StatechartFigure({ live }: { readonly live: LiveChart }) {
     <figure className={css.figure} aria-label={name}>
       <div className={css.top}>
         <h4>{heading}</h4>
-        {live.isCrashed && <CrashNote />}
+        <NoStateNote note={live.note} />
         <IconButton
           icon="enlarge"
           size={16}
@@ -37,6 +37,7 @@ export function StatechartFigure({ live }: { readonly live: LiveChart }) {
       <div ref={drawing} className={css.drawing}>
         {fitted && <Statechart {...chartProps} {...fitted} availableWidth={width} />}
       </div>
+      {live.picker}
       {caption}
       <TransitionDetails live={live} selected={chartProps.selected} />
       {isEnlarged && <StatechartDialog live={live} chartProps={chartProps} onClose={() => setEnlarged(false)} />}

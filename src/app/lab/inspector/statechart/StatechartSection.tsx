@@ -2,21 +2,18 @@
 import { type ReactNode, useMemo } from 'react'
 import type { AnyStateMachine } from 'xstate'
 import type { Role } from '../../../../pattern-api/role.ts'
-import { resolveSettings } from '../../../../pattern-api/settings.ts'
-import { applySettings } from '../../../../sim/machine/applySettings.ts'
 import { activeStates } from '../../../../sim/machine/inferTransitions.ts'
-import { statechartOf } from '../../../../sim/machine/statechart.ts'
 import type { NodeSpec } from '../../../../sim/model.ts'
 import type { NodeSnapshot } from '../../../../sim/replay/nodeSnapshot.ts'
-import { createLabeller } from '../../../../view/statechart/labeller.ts'
 import { useWording } from '../../../display/narration/useWording.ts'
-import { useMessages, useText, useTexts } from '../../../ui/i18n/messages.ts'
+import { useText, useTexts } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'
 import { indexStateChanges, lastStateChange } from '../indexes/stateChanges.ts'
 import { useTraceIndex } from '../indexes/useTraceIndex.ts'
 import type { InspectorProps } from '../props.ts'
 import { LastTransition } from './LastTransition.tsx'
 import type { LiveChart } from './liveChart.ts'
+import { useChartOfRun } from './useChartOfRun.ts'
 import { useCoverage } from './useCoverage.ts'
 import { useLastTransition } from './useLastTransition.ts'
 import { useSteps } from './useSteps.ts'
@@ -34,43 +31,29 @@ interface Props extends Pick<InspectorProps, 'pattern' | 'run'> {
 }
 
 export function StatechartSection({ pattern, run, spec, role, machine, node, eventCount, t, children }: Props) {
-  const m = useMessages()
   const details = useTexts(detailTexts)
   const text = useText()
   const { sentenceNameOf } = useWording()
-  const { variant, parameters, program, interventions } = run
-  const settings = useMemo(() => resolveSettings(pattern, variant, parameters), [pattern, variant, parameters])
-  const wholeChart = statechartOf(machine)
-  const chart = useMemo(() => {
-    // A learner's program can send what the settings would rule out.
-    if (!role.possible || program !== undefined) return wholeChart
-    return applySettings(wholeChart, role.possible(settings, variant, interventions))
-  }, [wholeChart, role, settings, variant, interventions, program])
-  const labeller = useMemo(
-    () => createLabeller({ states: role.states, arrows: role.arrows?.(settings, variant) }, m.language),
-    [role, settings, variant, m.language],
-  )
-  const tone = useMemo(() => (state: string) => role.states[state]?.tone ?? 'neutral', [role])
+  const drawing = useChartOfRun(machine, role, { pattern, run })
+  const { chart, wholeChart, labeller } = drawing
   const index = useTraceIndex(useMemo(() => indexStateChanges(spec.id, wholeChart), [spec.id, wholeChart]))
   const steps = useSteps(index.changes.map((change) => change.t))
   const stepped = index.changes[steps.index]
   const last = useLastTransition(chart, stepped ?? lastStateChange(index, eventCount))
   const state = stepped ? (stepped.state ?? '') : node.state
   const active = useMemo(() => activeStates(chart, state), [chart, state])
+  const isCrashed = stepped ? stepped.state === null : node.status === 'crashed'
   const coverage = useCoverage(pattern.card.id, spec.role, wholeChart, t)
   return children({
+    ...drawing,
     heading: text(role.title),
     name: details.statechart(sentenceNameOf(spec.id)),
-    chart,
-    wholeChart,
-    labeller,
-    tone,
     active,
     highlighted: last.highlighted,
     taken: last.taken,
     coverage,
     steps,
-    isCrashed: stepped ? stepped.state === null : node.status === 'crashed',
+    note: isCrashed ? 'crashed' : undefined,
     caption: <LastTransition pattern={pattern} spec={spec} role={role} chart={chart} labeller={labeller} last={last} />,
   })
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { StatechartProps } from '../../../../view/statechart/Statechart.tsx'
+import type { DetailTexts } from '../detailTexts.ts'
 import type { CoverageView } from './useCoverage.ts'
 import type { Steps } from './useSteps.ts'
 
@@ -13,8 +14,10 @@ export interface LiveChart extends Pick<StatechartProps, 'chart' | 'labeller' | 
   readonly coverage?: CoverageView
   /** The transitions that the dialog steps to. */
   readonly steps: Steps
-  /** A crashed node is in no state. */
-  readonly isCrashed: boolean
+  /** Why no state is lit, if none is. */
+  readonly note: keyof DetailTexts['notes'] | undefined
+  /** For the chart of an instance: lets the user choose another. */
+  readonly picker?: ReactNode
   /** Tells the last transition, next to the drawing. */
   readonly caption: ReactNode
 }
