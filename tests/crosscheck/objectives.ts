@@ -2,6 +2,7 @@
 // time limit of the last requests.
 import type { Client, Design, Objective, SuccessTarget, Tolerance } from '../../src/designer/design.ts'
 import type { TraceEvent } from '../../src/sim/trace.ts'
+import { checkFreshReads } from './designReads.ts'
 import { clientCalls, eventsOf, type FinishedRun, faultPeriods, type NaiveVerdict, verdictOver } from './naiveCheck.ts'
 
 const WINDOW_US = 5_000_000
@@ -26,9 +27,9 @@ export function checkObjective(design: Design, objective: Objective, finished: F
     case 'no-lost-message':
       return checkLoss(finished)
     case 'no-lost-write':
-      return replayLogs(finished, Infinity).kept
+      return replayLogs(finished).kept
     case 'fresh-reads':
-      return replayLogs(finished, objective.staleMs).fresh
+      return checkFreshReads(design, objective.staleMs, finished)
   }
 }
 
@@ -152,7 +153,7 @@ function checkBacklog({ withinMs, queue }: Objective & { kind: 'backlog' }, { ru
 
 function checkWrites(finished: FinishedRun): NaiveVerdict {
   const { trace } = finished
-  const { once } = replayLogs(finished, Infinity)
+  const { once } = replayLogs(finished)
   if (once !== 'untested') return once
   const writes = eventsOf(trace, 'message.sent')
     .filter(({ message }) => message.type === 'written' && message.applied)
@@ -186,11 +187,11 @@ function checkLoss(finished: FinishedRun): NaiveVerdict {
 }
 
 /** For a design whose only database is replicated. It keeps a copy of each disk, and looks the writes up there. */
-function replayLogs({ trace }: FinishedRun, staleMs: number): Record<'kept' | 'fresh' | 'once', NaiveVerdict> {
+function replayLogs({ trace }: FinishedRun): Record<'kept' | 'once', NaiveVerdict> {
   const nameOf = (write: unknown) => JSON.stringify(write, ['request', 'path'])
   const disks: Record<string, Record<string, string>> = {}
-  let acknowledged: { record: string; name: string; key: unknown; t: number }[] = []
-  const [kept, fresh, once] = [[], [], []] as [NaiveVerdict[], NaiveVerdict[], NaiveVerdict[]]
+  let acknowledged: { record: string; name: string }[] = []
+  const [kept, once] = [[], []] as [NaiveVerdict[], NaiveVerdict[]]
   const judge = (holds: boolean): NaiveVerdict => (holds ? 'held' : 'violated')
   const has = (node: string, { record, name }: { record: string; name: string }) => disks[node]?.[record] === name
   for (const event of trace) {
@@ -204,15 +205,10 @@ function replayLogs({ trace }: FinishedRun, staleMs: number): Record<'kept' | 'f
       kept.push(judge(acknowledged.every((write) => has(event.node, write))))
       acknowledged = acknowledged.filter((write) => has(event.node, write))
     }
-    if (event.type !== 'message.sent' || event.message.position === undefined) continue
-    const { message, from, t } = event
-    if (message.type === 'written') {
-      acknowledged.push({ record: `entry ${message.position}`, name: nameOf(message), key: message.key, t })
+    if (event.type === 'message.sent' && event.message.type === 'written' && event.message.position !== undefined) {
+      acknowledged.push({ record: `entry ${event.message.position}`, name: nameOf(event.message) })
       kept.push('held')
-    } else if (message.type === 'response' && kept.length > 0) {
-      const due = acknowledged.filter((write) => write.key === message.key && t - write.t > staleMs * 1000)
-      fresh.push(judge(due.every((write) => has(from, write))))
     }
   }
-  return { kept: combine(kept), fresh: combine(fresh), once: combine(once) }
+  return { kept: combine(kept), once: combine(once) }
 }

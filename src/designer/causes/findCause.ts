@@ -6,8 +6,9 @@ import type { Cause, TracedViolation } from './cause.ts'
 import { componentNames } from './componentNames.ts'
 import { causeOfDatabaseCalls, causeOfDuplicate } from './databases.ts'
 import { causeOfBacklog, causeOfLoss } from './messages.ts'
-import { causeOfLostWrites, causeOfStaleRead } from './replication.ts'
+import { causeOfLostWrites } from './replication.ts'
 import { causeOfMissedRequests } from './requests.ts'
+import { causeOfStaleRead } from './staleRead.ts'
 
 export function findCause(design: Design, objective: Objective, violation: TracedViolation): Cause {
   switch (objective.kind) {
@@ -23,7 +24,7 @@ export function findCause(design: Design, objective: Objective, violation: Trace
     case 'no-lost-write':
       return causeOfLostWrites(design, violation)
     case 'fresh-reads':
-      return causeOfStaleRead(design, violation)
+      return causeOfStaleRead(design, objective.staleMs, violation)
     case 'database-calls':
       return causeOfDatabaseCalls(design, objective.perRequest, violation)
   }

@@ -1,5 +1,5 @@
 // Lists what the components of a design say about each other. It works on a design before and after its completion.
-import type { CallStep, Client, Connection, Design, PublishStep, Step } from '../design.ts'
+import type { CallStep, Client, Component, Connection, Design, PublishStep, Step } from '../design.ts'
 import type { Path } from './problem.ts'
 import type { ParsedComponent, ParsedDesign } from './schema.ts'
 
@@ -73,6 +73,10 @@ export function findComponent<C extends AnyComponent>(
   id: string | undefined,
 ): C | undefined {
   return components.find((component) => component.id === id)
+}
+
+export function kindOf(design: Design, id: string): Component['kind'] {
+  return (findComponent(design, id) as Component).kind
 }
 
 /** Returns the components that have a listed connection to `id`. */

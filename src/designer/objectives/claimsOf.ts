@@ -2,18 +2,20 @@
 // violation there is a weak point of the design.
 
 import type { Claim, Monitor } from '../../sim/claim.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
 import { explainObjective } from '../causes/findCause.ts'
 import type { Design, Objective } from '../design.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
-import { freshReadMonitor, lostWriteMonitor } from './acknowledgedWrites.ts'
+import { lostWriteMonitor } from './acknowledgedWrites.ts'
 import { describeAssumptions, mustSurvive, toleratedKinds } from './assumptions.ts'
 import { backlogMonitor } from './backlog.ts'
 import { databaseCallsMonitor } from './databaseCalls.ts'
 import { duplicateWriteMonitor } from './duplicateWrite.ts'
+import { freshReadMonitor, isSlowToTest } from './freshReads.ts'
 import { lostMessageMonitor } from './lostMessage.ts'
 import { recoveryMonitor, successMonitor, tolerantSuccessMonitor } from './success.ts'
 import { targetIn } from './successWindows.ts'
-import { describeObjective, describeTooFewRequests } from './wording.ts'
+import { describeObjective, describeTooFewRequests, describeTooShortRun } from './wording.ts'
 
 export function claimsOf(design: Design): Claim[] {
   const assumes = describeAssumptions(design)
@@ -22,9 +24,7 @@ export function claimsOf(design: Design): Claim[] {
     kind: objective.kind.startsWith('no-') || objective.kind === 'fresh-reads' ? 'safety' : 'liveness',
     ...describeObjective(objective),
     assumes,
-    ...(('percent' in objective || objective.kind === 'database-calls') && {
-      suspension: describeTooFewRequests(design, objective),
-    }),
+    ...suspensionOf(design, objective),
     tolerates: toleratedKinds(design),
     // A design has no situations.
     counterexample: '',
@@ -33,6 +33,14 @@ export function claimsOf(design: Design): Claim[] {
     explain: (violation) => explainObjective(design, objective, violation),
     monitor: () => monitorOf(design, objective),
   }))
+}
+
+/** Says why a run may be too small to test the objective, if one can be. */
+export function suspensionOf(design: Design, objective: Objective): { readonly suspension?: LocalizedText } {
+  if (objective.kind === 'fresh-reads')
+    return isSlowToTest(design, objective.staleMs) ? { suspension: describeTooShortRun(objective.staleMs) } : {}
+  const isByWindow = 'percent' in objective || objective.kind === 'database-calls'
+  return isByWindow ? { suspension: describeTooFewRequests(design, objective) } : {}
 }
 
 /**

@@ -156,3 +156,72 @@ test('an objective holds only if it held, at any request rate', { tags: 'long' }
   for (const id of ['success', 'success-2'])
     for (const verdict of ['held', 'violated', 'untested']) expect(seen).toContain(`${id} ${verdict}`)
 })
+
+/** A CDN and a shared cache in front of a service that has its own cache, and of two databases, one of which may lag. */
+function randomCachedDesign(random: Random): Design {
+  const lifetime = () => ({ ttlMs: pick(random, [1, 150, 400, 900]), warm: random.chance(40) })
+  const retry = { attempts: pick(random, [1, 2]), backoffMs: 10, idempotencyKey: random.chance(50) }
+  const cached = (call: string, cache: string) =>
+    random.chance(80) ? { call, cache, coalesce: random.chance(60) } : { call }
+  const reads = [cached('stock', 'shared'), cached('prices', 'shared')]
+  const failover = { detectMs: 1000, promoteMs: 100 }
+  return designOf({
+    network: { latencyMs: 3, jitterMs: 2 },
+    components: [
+      { id: 'users', kind: 'client', rate: 40, keys: 3, routes: { read: 4, write: 1 } },
+      { id: 'edge', kind: 'cdn', ...lifetime(), staleIfErrorMs: pick(random, [undefined, 500]) },
+      {
+        id: 'api',
+        kind: 'service',
+        replicas: random.int(1, 2),
+        routes: {
+          read: random.chance(50) ? reads : [{ parallel: reads }],
+          write: [{ call: pick(random, ['stock', 'stock', 'prices']) }],
+        },
+      },
+      { id: 'shared', kind: 'cache', replicas: random.int(1, 2), capacity: pick(random, [2, 100]), ...lifetime() },
+      { id: 'stock', kind: 'service', routes: { read: [cached('db', 'inner')], write: [{ call: 'db' }] } },
+      { id: 'inner', kind: 'cache', ...lifetime() },
+      { id: 'prices', kind: 'database', timeMs: 40 },
+      {
+        id: 'db',
+        kind: 'database',
+        timeMs: 40,
+        ...pick(random, [{}, { replicas: 2, lagMs: 200, failover }, { replicas: 2, failover }]),
+      },
+    ],
+    connections: [
+      { from: 'users', to: 'edge', timeoutMs: 1000 },
+      { from: 'edge', to: 'api', timeoutMs: 600 },
+      { from: 'api', to: 'shared', timeoutMs: 20 },
+      { from: 'api', to: 'prices', timeoutMs: 100, retry },
+      { from: 'stock', to: 'db', timeoutMs: 100, retry },
+    ],
+    objectives: [0, 100, 250, 400, 600, 800, 1000, 1300, 1700, 2500].map((staleMs) => ({
+      kind: 'fresh-reads',
+      staleMs,
+    })),
+  })
+}
+
+test('the monitor of stale reads agrees with its naive check, through chains of caches', { tags: 'long' }, () => {
+  const verdicts: string[] = []
+  for (const seed of sample(
+    Array.from({ length: RUNS }, (_, index) => index),
+    8,
+  )) {
+    const random = randomStream(seed, 'caches')
+    const design = randomCachedDesign(random)
+    const pattern = compileDesign(design)
+    const base = defaultRun(pattern)
+    const topology = pattern.topology({}, base.variant, seed)
+    const kinds = ['crash', 'slow', 'duplicate', 'drop', 'delay', 'fail'] as const
+    const window = { fromUs: 500_000, toUs: 4_000_000 }
+    const interventions = randomInterventions(random, topology, pattern, kinds, window, random.int(0, 6))
+    verdicts.push(
+      ...compareVerdicts(design, { ...base, seed, until: 6_000_000, interventions }).map(({ naive }) => naive),
+    )
+  }
+  for (const verdict of ['held', 'violated'])
+    expect(verdicts.filter((one) => one === verdict).length, verdict).toBeGreaterThan(verdicts.length / 5)
+})

@@ -103,8 +103,8 @@ function describeFreshReads(staleMs: number): Wording {
       ? { en: 'No stale read', fr: 'Aucune lecture périmée' }
       : { en: `Reads at most ${en} stale`, fr: `Lectures périmées de ${fr} au plus` },
     sentence: {
-      en: `A read from a database sees every write of its key that was acknowledged ${isStrict ? 'before' : `more than ${en} earlier`}. Caches and CDNs are not checked.`,
-      fr: `Une lecture en base voit toute écriture de sa clé acquittée ${isStrict ? 'auparavant' : `plus de ${fr} auparavant`}. Les caches et les CDN ne sont pas vérifiés.`,
+      en: `A read from a database, a cache or a CDN sees every write of its key that was acknowledged ${isStrict ? 'before' : `more than ${en} earlier`}.`,
+      fr: `Une lecture servie par une base, un cache ou un CDN voit toute écriture de sa clé acquittée ${isStrict ? 'auparavant' : `plus de ${fr} auparavant`}.`,
     },
   }
 }
@@ -162,6 +162,15 @@ export function describeTooFewRequests(design: Design, objective: Objective): Lo
   return {
     en: `A window had fewer than ${WINDOW_REQUESTS_MIN} ${en}, which is too few to tell. Raise their rate from ${formatNumber(rate, 'en')} to about ${needed} per second.`,
     fr: `Une fenêtre comptait moins de ${WINDOW_REQUESTS_MIN} ${fr}, trop peu pour conclure. Portez leur débit de ${formatNumber(rate, 'fr')} à environ ${needed} par seconde.`,
+  }
+}
+
+/** Says why `fresh-reads` was not tested, in a design whose cached entries can be staler than it allows. */
+export function describeTooShortRun(staleMs: number): LocalizedText {
+  const { en, fr } = formatMs(staleMs)
+  return {
+    en: `A cached entry can be more than ${en} out of date, but no read has come that long after a write. Only a longer run can test this.`,
+    fr: `Une entrée en cache peut avoir plus de ${fr} de retard, mais aucune lecture n’a eu lieu aussi longtemps après une écriture. Seule une exécution plus longue peut le tester.`,
   }
 }
 

@@ -12,6 +12,7 @@ import type { DesignTrace } from '../../designer/messages.ts'
 import { asDesignEvents } from '../../designer/messages.ts'
 import { componentsByNode } from '../../designer/nodeIds.ts'
 import { objectivesById } from '../../designer/objectives/claimsOf.ts'
+import { isSlowToTest } from '../../designer/objectives/freshReads.ts'
 import { targetIn, WINDOW_REQUESTS_MIN, WINDOW_US } from '../../designer/objectives/successWindows.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
@@ -96,6 +97,8 @@ const STEP_US = US_PER_S / 4
 const AFTERMATH_US = 60 * US_PER_S
 /** How long after the fault the queues are given to drain. */
 const DRAIN_US = 2 * AFTERMATH_US
+/** How long a run waits for cached entries to grow stale. */
+const STALENESS_WATCH_US = 120 * US_PER_S
 
 export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
   const {
@@ -125,10 +128,13 @@ export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
   const growthWatch = new GrowthWatch(design)
   const callWatch = createCallWatch(design)
   const verdicts: Record<string, ObjectiveVerdict> = Object.fromEntries(objectives.map(([id]) => [id, 'untested']))
+  const judgedUntil = new Map(objectives.map(([, one]) => [one, run.until + extraTimeUs(design, one)]))
   const isViolated = (id: string) => verdicts[id] === 'violated'
-  const isOpen = ([id, objective]: [string, Objective]) =>
-    !isViolated(id) &&
-    (!isDecided(simulation, id, objective, run.until) || awaitsSmallWindow(design, outcomes, objective, run.until))
+  function isOpen([id, objective]: [string, Objective]): boolean {
+    if (isViolated(id)) return false
+    const until = judgedUntil.get(objective) as number
+    return !isDecided(simulation, id, objective, until) || awaitsSmallWindow(design, outcomes, objective, until)
+  }
   const period = hasFault
     ? { fromUs: FAULT_FROM_US, untilUs: lastEndUs(run.interventions) }
     : { fromUs: 0, untilUs: run.until }
@@ -252,24 +258,26 @@ function hasTroubledMessages(outcomes: Outcomes, untilUs: number): boolean {
   return outcomes.unsettledMessages().some(({ acceptedUs, failures = 0 }) => acceptedUs < untilUs || failures > 1)
 }
 
-/** The windows of an objective are judged until then (µs). */
-function judgedUntilUs(objective: Objective, until: number): number {
-  return objective.kind === 'recovery' ? until + objective.afterMs * US_PER_MS : until
+/** How long an objective is still judged after the run's `until`. */
+function extraTimeUs(design: Design, objective: Objective): number {
+  if (objective.kind === 'recovery') return objective.afterMs * US_PER_MS
+  if (objective.kind !== 'fresh-reads' || !isSlowToTest(design, objective.staleMs)) return 0
+  const staleUs = objective.staleMs * US_PER_MS
+  return staleUs <= STALENESS_WATCH_US ? staleUs : 0
 }
 
 /** A miss that does not violate an objective still leaves it untested, if its window is small. */
 function awaitsSmallWindow(design: Design, outcomes: Outcomes, objective: Objective, until: number): boolean {
   if (!('percent' in objective)) return false
-  const { total, open } = outcomes.tally(targetIn(design, objective), judgedUntilUs(objective, until) - WINDOW_US)
+  const { total, open } = outcomes.tally(targetIn(design, objective), until - WINDOW_US)
   return total < WINDOW_REQUESTS_MIN && open > 0
 }
 
 /** True once nothing that began before `until` (µs) can still violate the objective. */
 function isDecided(simulation: Simulation, id: string, objective: Objective, until: number): boolean {
-  const judgedUntil = judgedUntilUs(objective, until)
   const limitUs = 'withinMs' in objective ? Math.round(objective.withinMs * US_PER_MS) : 0
   // A window is only seen to pass at the next request or response, which takes a moment.
-  return simulation.now > judgedUntil + WINDOW_US / 10 && simulation.dueTime(id) > judgedUntil + limitUs
+  return simulation.now > until + WINDOW_US / 10 && simulation.dueTime(id) > until + limitUs
 }
 
 /** True if the run has a fault on one component, and no request or message was sent to it, or by it. */

@@ -1,7 +1,7 @@
 // Finds a route that a fault breaks although it never uses the faulty component, usually because they share workers.
 import type { Design } from '../../designer/design.ts'
+import { arrivalsCausedBy } from '../../designer/document/arrivals.ts'
 import type { Fault } from '../cases/faults.ts'
-import { arrivalsCausedBy } from '../remedies/arrivals.ts'
 import type { ObjectiveViolation, Outage } from '../weakPoints.ts'
 import { type Losses, lostPercent } from './outage.ts'
 import { outageOf } from './severity.ts'

@@ -1,5 +1,6 @@
 // Remedies on the calls to a failing component: timeouts, retries, idempotency keys and circuit breakers.
 import type { Breaker, Component, Connection, Design, Retry } from '../../designer/design.ts'
+import { mayWrite } from '../../designer/document/arrivals.ts'
 import * as schema from '../../designer/document/schema.ts'
 import { outlastedTimeouts } from '../../designer/document/warnings.ts'
 import { findComponent, stepsOf } from '../../designer/document/wiring.ts'
@@ -8,7 +9,6 @@ import { defaultTimeoutMs } from '../../designer/editing/links.ts'
 import { reaches } from '../../designer/editing/reach.ts'
 import { roundTimeout } from '../../designer/roundTimeout.ts'
 import type { HeldWorkers } from '../weakPoints.ts'
-import { mayWrite } from './arrivals.ts'
 import { editConnections } from './designEdits.ts'
 import { type Server, type Symptom, timeLimitMs } from './symptom.ts'
 

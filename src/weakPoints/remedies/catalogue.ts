@@ -7,6 +7,7 @@ import { writeDesign } from '../../designer/document/writeDesign.ts'
 import { joinWithAnd } from '../../text/grammar.ts'
 import type { Language, LocalizedText } from '../../text/localizedText.ts'
 import * as calls from './calls.ts'
+import { shortenTtl } from './freshness.ts'
 import * as load from './load.ts'
 import * as limits from './loosenLimits.ts'
 import * as redundancy from './redundancy.ts'
@@ -96,6 +97,13 @@ const CATALOGUE: readonly (readonly Entry[])[] = [
       fr: 'la réplication synchrone',
       propose: redundancy.replicateSynchronously,
       objectives: ['no-lost-write', 'fresh-reads'],
+    },
+    {
+      id: 'shorter-ttl',
+      en: 'a shorter TTL',
+      fr: 'un TTL plus court',
+      propose: shortenTtl,
+      objectives: ['fresh-reads'],
     },
   ],
   loosening([

@@ -39,6 +39,7 @@ const COMPONENT: Phrases<Omit<Queue, 'kind'> & Omit<Cdn, 'kind'> & Omit<LoadBala
   cancelsAbandoned: { en: 'cancel abandoned work', fr: 'l’annulation du travail abandonné' },
   leaseMs: { en: 'use a lease of #', fr: 'un bail de #' },
   maxDeliveries: { en: 'allow # deliveries', fr: 'jusqu’à # livraisons' },
+  ttlMs: { en: 'use a TTL of #', fr: 'un TTL de #' },
   staleIfErrorMs: {
     en: 'serve entries up to # after their expiry if the origin fails',
     fr: 'de servir une entrée jusqu’à # après son expiration si l’origine échoue',

@@ -3,11 +3,12 @@ import { nameComponents } from '../../designer/causes/componentNames.ts'
 import type { Design } from '../../designer/design.ts'
 import { findOverloads } from '../../designer/document/overloads.ts'
 import { mostRetriedChain } from '../../designer/document/retryChains.ts'
+import { kindOf } from '../../designer/document/wiring.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { isOptional } from './calls.ts'
 import { SAFE_LOAD } from './load.ts'
 import * as texts from './remedyTexts.ts'
-import { kindOf, serverOf } from './symptom.ts'
+import { serverOf } from './symptom.ts'
 
 export function describeRisks(before: Design, after: Design): LocalizedText[] {
   const risks = after.components.flatMap((server, index) => {
@@ -16,6 +17,7 @@ export function describeRisks(before: Design, after: Design): LocalizedText[] {
       return nameComponents(texts.onlyPartitions(server.id), after)
     if (server.kind === 'load-balancer' && old?.kind === 'load-balancer' && old.algorithm === 'hash')
       return server.algorithm === 'hash' ? [] : texts.LOSES_AFFINITY
+    if ('ttlMs' in server && old && 'ttlMs' in old) return server.ttlMs < old.ttlMs ? texts.LOWERS_HIT_RATE : []
     if (server.kind !== 'database' || old?.kind !== 'database' || !server.failover) return []
     if (old.failover && old.lagMs === server.lagMs) return []
     if (server.lagMs !== undefined) return nameComponents(texts.losesLag(server.id, server.lagMs), after)

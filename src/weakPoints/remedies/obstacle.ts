@@ -2,12 +2,13 @@
 
 import { nameComponents } from '../../designer/causes/componentNames.ts'
 import type { Design, SuccessTarget } from '../../designer/design.ts'
+import { arrivalsAwaitedBy, mayWrite } from '../../designer/document/arrivals.ts'
 import { stepsOf } from '../../designer/document/wiring.ts'
 import { objectivesById } from '../../designer/objectives/claimsOf.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { Fault } from '../cases/faults.ts'
 import type { ObjectiveViolation } from '../weakPoints.ts'
-import { arrivalsAwaitedBy, mayWrite } from './arrivals.ts'
+import { obstacleToFreshReads } from './freshness.ts'
 import * as texts from './remedyTexts.ts'
 import { isSlowdown, type Server, serverOf } from './symptom.ts'
 
@@ -26,6 +27,7 @@ function obstacleTo(design: Design, fault: Fault | null, violation: ObjectiveVio
   const faulty = violation.needsFault ? serverOf(design, fault?.component) : undefined
   const down = isSlowdown(fault) ? undefined : faulty
   if (objective?.kind === 'backlog') return obstacleToBacklog(objective.withinMs, violation, down)
+  if (objective?.kind === 'fresh-reads') return obstacleToFreshReads(design, objective.staleMs)
   if (objective?.kind !== 'success') return null
 
   const isStandby = fault !== null && 'isStandby' in fault && fault.isStandby

@@ -1,10 +1,16 @@
 // Says how to keep a request from failing halfway through its writes. It changes what a response means, so it is left to the user.
 import type { Design, Service, SuccessTarget } from '../../designer/design.ts'
-import { findComponent, flattenSteps, referencesOf, sourcesOf, targetsOf } from '../../designer/document/wiring.ts'
+import { arrivalsAwaitedBy } from '../../designer/document/arrivals.ts'
+import {
+  findComponent,
+  flattenSteps,
+  kindOf,
+  referencesOf,
+  sourcesOf,
+  targetsOf,
+} from '../../designer/document/wiring.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { joinSentences } from '../../text/sentences.ts'
-import { arrivalsAwaitedBy } from './arrivals.ts'
-import { kindOf } from './symptom.ts'
 
 export const QUEUE_NEEDS: LocalizedText = {
   en: 'Give that queue a backlog objective, and a lease and a number of deliveries that together outlast the fault.',

@@ -43,10 +43,6 @@ export function timeLimitMs(design: Design): number {
   return Math.min(...successTargetsOf(design).map(({ withinMs }) => withinMs))
 }
 
-export function kindOf(design: Design, id: string): Component['kind'] {
-  return (findComponent(design, id) as Component).kind
-}
-
 export function serverOf(design: Design, id: string | null | undefined): Server | undefined {
   const component = findComponent(design, id ?? undefined)
   return component?.kind === 'client' ? undefined : component

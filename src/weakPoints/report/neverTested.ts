@@ -1,7 +1,6 @@
 // Finds what a table has not tested at all, and says what would test it. Such a table is no pass.
 import type { Design, Objective } from '../../designer/design.ts'
-import { objectivesById } from '../../designer/objectives/claimsOf.ts'
-import { describeTooFewRequests } from '../../designer/objectives/wording.ts'
+import { objectivesById, suspensionOf } from '../../designer/objectives/claimsOf.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { joinSentences } from '../../text/sentences.ts'
 import { requiredCasesOf, type WeakPoints } from '../weakPoints.ts'
@@ -17,9 +16,9 @@ export function describeNeverTested(design: Design, result: WeakPoints): Localiz
   const hasFault = cases.length > 1
   function adviceFor(objective: Objective): LocalizedText {
     if (objective.kind === 'recovery' && !hasFault) return NEEDS_FAULT
-    const tooFew = describeTooFewRequests(design, objective)
-    const isSparse = cases.some(({ tooFewRequests }) => tooFewRequests.some(({ en }) => en === tooFew?.en))
-    return tooFew && isSparse ? tooFew : NEEDS[objective.kind]
+    const { suspension } = suspensionOf(design, objective)
+    const isSuspended = cases.some(({ tooFewRequests }) => tooFewRequests.some(({ en }) => en === suspension?.en))
+    return suspension && isSuspended ? suspension : NEEDS[objective.kind]
   }
   return [...objectivesById(design)]
     .filter(([id]) => !isTested(id))

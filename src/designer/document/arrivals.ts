@@ -1,11 +1,10 @@
 // Follows requests through a design to see where they read and write, assuming that every cache misses.
-import type { CallStep, Client, Component, Connection, Design, SuccessTarget } from '../../designer/design.ts'
-import { visitsFrom } from '../../designer/document/traffic.ts'
-import { clientsOf, findComponent, flattenSteps } from '../../designer/document/wiring.ts'
-import { kindOf } from './symptom.ts'
+import type { CallStep, Client, Component, Connection, Design, SuccessTarget } from '../design.ts'
+import { visitsFrom } from './traffic.ts'
+import { clientsOf, findComponent, flattenSteps, kindOf, type PlacedStep } from './wiring.ts'
 
 /** A request or a message that reaches the component `at`. */
-interface Arrival {
+export interface Arrival {
   readonly at: string
   readonly route: string
   readonly write: boolean
@@ -16,13 +15,13 @@ function requestsOf({ id, routes, writes }: Client): Arrival[] {
 }
 
 /** Returns what a step sends while it serves `served`, by the rules of components/steps.ts. */
-function arrivalOf(step: CallStep, served: Arrival): Arrival {
+export function arrivalOf(step: CallStep, served: Arrival): Arrival {
   const write = step.write ?? (served.write && step.cache === undefined)
   return { at: step.call, route: step.route ?? served.route, write }
 }
 
 /** Returns `starts` and all that they cause. With `stopsAtQueues`, that is only what a response waits for. */
-function arrivalsFrom(design: Design, starts: readonly Arrival[], { stopsAtQueues = false } = {}): Arrival[] {
+export function arrivalsFrom(design: Design, starts: readonly Arrival[], { stopsAtQueues = false } = {}): Arrival[] {
   const found = new Map<string, Arrival>()
   function follow(arrival: Arrival): void {
     const key = `${arrival.at} ${arrival.route} ${arrival.write}`
@@ -63,7 +62,15 @@ export function arrivalsOfMessages(design: Design, queue?: string): Arrival[] {
   return arrivalsFrom(design, messages)
 }
 
-function nextArrivals(design: Design, served: Arrival): Arrival[] {
+/** Returns the steps that can run for an arrival. */
+export function stepsFor(design: Design, { at, route }: Arrival): PlacedStep[] {
+  const component = findComponent(design, at)
+  if (component?.kind !== 'service' && component?.kind !== 'worker') return []
+  const steps = component.kind === 'worker' ? component.steps : (component.routes[route] ?? [])
+  return flattenSteps(steps).filter(({ chance }) => chance > 0)
+}
+
+export function nextArrivals(design: Design, served: Arrival): Arrival[] {
   const component = findComponent(design, served.at) as Component
   const { route } = served
   if (component.kind !== 'service' && component.kind !== 'worker')
@@ -72,8 +79,7 @@ function nextArrivals(design: Design, served: Arrival): Arrival[] {
       at: to,
       write: served.write || kindOf(design, to) === 'queue',
     }))
-  const steps = component.kind === 'worker' ? component.steps : (component.routes[route] ?? [])
-  return flattenSteps(steps).flatMap(({ step }) => {
+  return stepsFor(design, served).flatMap(({ step }) => {
     if ('publish' in step) return [{ at: step.publish, route, write: true }]
     const call = arrivalOf(step, served)
     return step.cache === undefined || call.write ? [call] : [{ ...call, at: step.cache }, call]

@@ -1,0 +1,85 @@
+// The reads whose responses a cache or a CDN keeps, and how stale their entries can become.
+import type { Cache, Cdn, Database, Design } from '../design.ts'
+import { type Arrival, allArrivals, arrivalOf, arrivalsFrom, nextArrivals, stepsFor } from './arrivals.ts'
+import { findComponent } from './wiring.ts'
+
+export interface CachedRead {
+  readonly cache: Cache | Cdn
+  /** The call that a miss makes. */
+  readonly call: Arrival
+  /** The databases that this call can read, directly or not. */
+  readonly databases: readonly Database[]
+}
+
+/** A cached read of a database that gets writes. */
+export interface ChangingRead extends CachedRead {
+  /** The most caches through which its data can pass, including its own. */
+  readonly depth: number
+  /** The longest lag of the standbys that it reads. */
+  readonly lagMs: number
+  /** How long the caches of a chain, from its own on, can keep the same data in turn. */
+  readonly keptMs: number
+}
+
+export function cachedReadsOf(design: Design): CachedRead[] {
+  return allArrivals(design).flatMap((served) => cachedReadsFor(design, served))
+}
+
+function cachedReadsFor(design: Design, served: Arrival): CachedRead[] {
+  const readThrough = (cache: string, call: Arrival): CachedRead => ({
+    cache: findComponent(design, cache) as Cache | Cdn,
+    call,
+    databases: databasesIn(
+      design,
+      awaitedBy(design, call).filter(({ write }) => !write),
+    ),
+  })
+  const reads =
+    findComponent(design, served.at)?.kind === 'cdn'
+      ? nextArrivals(design, served).map((call) => readThrough(served.at, call))
+      : stepsFor(design, served).flatMap(({ step }) =>
+          'call' in step && step.cache !== undefined ? readThrough(step.cache, arrivalOf(step, served)) : [],
+        )
+  return reads.filter(({ call }) => !call.write)
+}
+
+const awaitedBy = (design: Design, call: Arrival): Arrival[] => arrivalsFrom(design, [call], { stopsAtQueues: true })
+
+function databasesIn({ components }: Design, arrivals: readonly Arrival[]): Database[] {
+  return components.filter((one) => one.kind === 'database').filter(({ id }) => arrivals.some(({ at }) => at === id))
+}
+
+export function changingReadsOf(design: Design): ChangingRead[] {
+  const arrivals = allArrivals(design)
+  const written = databasesIn(
+    design,
+    arrivals.filter(({ write }) => write),
+  )
+  const known = new Map<string, ChangingRead[]>()
+
+  function readsFor(served: Arrival): ChangingRead[] {
+    const key = `${served.at} ${served.route} ${served.write}`
+    const reads = known.get(key) ?? cachedReadsFor(design, served).flatMap(withChain)
+    known.set(key, reads)
+    return reads
+  }
+
+  function withChain(read: CachedRead): ChangingRead[] {
+    const { cache, call } = read
+    const databases = read.databases.filter((database) => written.includes(database))
+    if (databases.length === 0) return []
+    const inner = awaitedBy(design, call).flatMap(readsFor)
+    const ownMs = cache.ttlMs + (cache.kind === 'cdn' ? (cache.staleIfErrorMs ?? 0) : 0)
+    const depth = 1 + Math.max(0, ...inner.map((one) => one.depth))
+    const keptMs = ownMs + Math.max(0, ...inner.map((one) => one.keptMs))
+    const lagMs = Math.max(...databases.map((database) => (database.replicas > 1 ? (database.lagMs ?? 0) : 0)))
+    return [{ ...read, databases, depth, keptMs, lagMs }]
+  }
+
+  return arrivals.flatMap(readsFor)
+}
+
+/** How far behind its database an entry can fall. It leaves out the time that calls take, and a standby that is cut off. */
+export function worstStalenessMs(design: Design): number {
+  return Math.max(0, ...changingReadsOf(design).map(({ keptMs, lagMs }) => keptMs + lagMs))
+}
