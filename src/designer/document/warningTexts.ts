@@ -90,6 +90,21 @@ function nothingToCancel(id: string): LocalizedText {
   }
 }
 
+/** A step of `caller`. */
+export interface CachedStep {
+  readonly caller: string
+  readonly call: string
+  readonly cache: string
+}
+
+function writeOnlyReads(route: string, { caller, call, cache }: CachedStep): LocalizedText {
+  const step = `{ "call": "${call}", "cache": "${cache}" }`
+  return {
+    en: `The “${route}” requests write nothing, because the step ${step} of “${caller}” has a cache, and so it reads. Add "write": true to that step.`,
+    fr: `Les requêtes « ${route} » n’écrivent rien, car l’étape ${step} de « ${caller} » a un cache, et fait donc une lecture. Ajoutez "write": true à cette étape.`,
+  }
+}
+
 function fraction(field: string, value: number): LocalizedText {
   const meant = Number((100 * value).toPrecision(12))
   return {
@@ -133,5 +148,6 @@ export const fileTexts = {
   unusedConnection,
   queueWithoutWorker,
   nothingToCancel,
+  writeOnlyReads,
   fraction,
 }

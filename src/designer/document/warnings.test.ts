@@ -120,3 +120,27 @@ test('warns about a deadline that leaves no time to retry', () => {
   expect(within(2000)).toEqual([warning('no-time-to-retry', 'retry', 'The deadline on api → db is no longer')])
   expect(within(5000)).toEqual([])
 })
+
+test('a write that only reaches steps with a cache is told which step to change', () => {
+  const textsWith = (steps: readonly object[], inner: readonly object[] = []) =>
+    designWarnings(
+      designOf({
+        components: [
+          { id: 'users', kind: 'client', routes: { save: 1 }, writes: ['save'] },
+          { id: 'api', kind: 'service', routes: { save: steps } },
+          { id: 'orders', kind: 'service', routes: { save: inner } },
+          { id: 'redis', kind: 'cache' },
+          { id: 'db', kind: 'database' },
+        ] as WrittenDesign['components'],
+        connections: [{ from: 'users', to: 'api' }],
+      }),
+    ).flatMap(({ kind, text }) => (kind === 'write-only-reads' ? text.en : []))
+  const cached = { call: 'db', cache: 'redis' }
+  expect(textsWith([cached])).toEqual([
+    'The “save” requests write nothing, because the step { "call": "db", "cache": "redis" } of “api” has a cache, and so it reads. Add "write": true to that step.',
+  ])
+  expect(textsWith([{ call: 'orders' }], [cached])).toEqual([expect.stringContaining('of “orders”')])
+  expect(textsWith([cached, { call: 'db', percent: 0 }])).toHaveLength(1)
+  for (const steps of [[{ ...cached, write: true }], [{ ...cached, write: false }], [cached, { call: 'db' }]])
+    expect(textsWith(steps)).toEqual([])
+})

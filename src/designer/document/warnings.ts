@@ -2,13 +2,14 @@
 import { backoffMs } from '../../pattern-parts/algorithms/retryPolicy.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { Component, Connection, Design } from '../design.ts'
+import { type Arrival, arrivalsCausedBy, nextArrivals, stepsFor } from './arrivals.ts'
 import { findOverloads } from './overloads.ts'
 import { mostRetriedChain } from './retryChains.ts'
 import { screenTexts, type WarningTexts } from './screenWarningTexts.ts'
 import { allVisits, type Visit, visitsFrom } from './traffic.ts'
 import { isUnwired } from './unfinished.ts'
-import { fileTexts } from './warningTexts.ts'
-import { findComponent, routesOf, targetsOf } from './wiring.ts'
+import { type CachedStep, fileTexts } from './warningTexts.ts'
+import { clientsOf, findComponent, routesOf, targetsOf } from './wiring.ts'
 
 export interface DesignWarning {
   readonly kind:
@@ -19,6 +20,7 @@ export interface DesignWarning {
     | 'no-time-to-retry'
     | 'unused'
     | 'no-effect'
+    | 'write-only-reads'
     | 'fraction'
     | 'overload'
   /** The ids of the components involved. */
@@ -40,6 +42,7 @@ function findWarnings(design: Design, texts: WarningTexts): DesignWarning[] {
     ...unwiredComponents(design, texts),
     ...unusedParts(design, visits, texts),
     ...unusedCancellations(design, texts),
+    ...writesThatOnlyRead(design, texts),
     ...overloadedComponents(design, texts),
     ...fractions(design, texts),
     ...missingTimeouts(design, texts),
@@ -78,6 +81,29 @@ function* unusedParts(design: Design, visits: readonly Visit[], texts: WarningTe
 function* unusedCancellations({ components }: Design, texts: WarningTexts): Generator<DesignWarning> {
   for (const { id, cancelsAbandoned } of components.filter((component) => component.kind === 'worker'))
     if (cancelsAbandoned) yield { kind: 'no-effect', components: [id], text: texts.nothingToCancel(id) }
+}
+
+/** A step with a cache reads by default, so a write that ends in no other step succeeds without writing anything. */
+function* writesThatOnlyRead(design: Design, texts: WarningTexts): Generator<DesignWarning> {
+  const steps = new Map<string, DesignWarning>()
+  for (const { id: client, writes } of clientsOf(design))
+    for (const route of writes) {
+      const writing = arrivalsCausedBy(design, { client, route }).filter(({ write }) => write)
+      if (writing.some((arrival) => nextArrivals(design, arrival).length === 0)) continue
+      for (const read of writing.flatMap((arrival) => readsByDefault(design, arrival))) {
+        const text = texts.writeOnlyReads(route, read)
+        steps.set(text.en, { kind: 'write-only-reads', components: [read.caller, read.call], text })
+      }
+    }
+  yield* steps.values()
+}
+
+function readsByDefault(design: Design, arrival: Arrival): CachedStep[] {
+  return stepsFor(design, arrival).flatMap(({ step }) =>
+    'call' in step && step.cache !== undefined && step.write === undefined
+      ? { caller: arrival.at, call: step.call, cache: step.cache }
+      : [],
+  )
 }
 
 function* overloadedComponents(design: Design, texts: WarningTexts): Generator<DesignWarning> {
