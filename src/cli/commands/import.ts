@@ -81,7 +81,7 @@ function isFile(path: string, io: Io): boolean {
 }
 
 function noteLines(notes: readonly ImportNote[], lang: Language): string[] {
-  return (['skipped', 'unreached', 'adapted'] as const).flatMap((kind) => {
+  return (['skipped', 'unreached', 'unconsumed', 'adapted'] as const).flatMap((kind) => {
     const lines = groupNotes(notes, kind, lang).map(({ reason, subjects }) => `  ${subjects}${COLON[lang]} ${reason}`)
     return lines.length > 0 ? [NOTE_TITLES[kind][lang], ...lines] : []
   })

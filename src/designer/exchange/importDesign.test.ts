@@ -6,6 +6,7 @@ import { writeDesign } from '../document/writeDesign.ts'
 import { editComponent } from '../editing/changes.ts'
 import { removeComponent } from '../editing/components.ts'
 import { receivedRoutes } from '../editing/routes.ts'
+import { ALL_KINDS } from '../kinds.ts'
 import { openDesign } from '../openDesign.ts'
 import { runDesign } from '../testRuns.ts'
 import { isImportable } from './detectFormat.ts'
@@ -407,8 +408,10 @@ describe('CDNs and third parties', () => {
 test('a stage that publishes to the queue that feeds it gets advice that works', () => {
   const notesOf = (arrows: string) => imported(`flowchart LR\nUser --> API --> Q[Queue] --> Cropper\n${arrows}`).notes
   const notes = notesOf('Cropper --> Q --> Mailer')
-  expect(notes).toMatch(/^Cropper: .* Give each stage its own queue/m)
+  expect(notes).toMatch(/^Cropper → Queue: .* give each stage its own queue/m)
   expect(notes).not.toContain('Connect it')
+  const unfed = notesOf('Tagger --> Kafka --> Tagger')
+  expect(unfed).toMatch(/^Tagger: .* Give each stage its own queue/m)
   expect(notesOf('Cropper --> M[Mail queue] --> Mailer')).toBe('')
   expect(notesOf('Q --> API')).not.toContain('each stage')
   expect(notesOf('DB[(Archive)]')).not.toContain('each stage')
@@ -421,4 +424,29 @@ test.each([
 ])('with %s, only a queue that gets traffic has a backlog objective', (arrows, queues) => {
   const { objectives } = imported(`flowchart LR; Users --> API; ${arrows}`).design
   expect(objectives.filter((objective) => objective.kind === 'backlog').map(({ queue }) => queue)).toEqual(queues)
+})
+
+describe('a corrected kind', () => {
+  const FILES = [
+    'flowchart LR\nUser --> CDN --> Gateway --> API --> Kafka --> Billing --> DB\nBilling --> Kafka --> Packing\nAPI --> Redis --> DB\nAPI --> Stripe',
+    'services:\n  front: { image: nginx, ports: [80], depends_on: [api] }\n  api: { build: ., depends_on: [db, redis] }\n  jobs: { build: ., command: sidekiq, depends_on: [redis] }\n  redis: { image: redis }\n  db: { image: postgres }',
+  ]
+
+  test('makes a queue’s consumer a service, behind a worker that delivers its messages', () => {
+    const { kinds, wiring, notes } = imported('flowchart LR\nAPI --> Kafka --> Billing', {
+      kinds: new Map([['Billing', 'service']]),
+    })
+    expect(kinds.Billing).toBe('service')
+    expect(wiring).toEqual(expect.arrayContaining(['Kafka > Worker (Kafka)', 'Worker (Kafka) > Billing']))
+    expect(notes).toBe('Kafka → Billing: A worker was added to deliver the messages.')
+  })
+
+  test.each(FILES)('holds for every component and kind, or a note says why not (%#)', { tags: 'long' }, (text) => {
+    for (const key of importDesign(text, 'en').sourceKeys?.filter((one) => one !== null) ?? [])
+      for (const kind of ALL_KINDS) {
+        const { design, why, notes, sourceKeys = [] } = importDesign(text, 'en', { kinds: new Map([[key, kind]]) })
+        const isExplained = why !== undefined || notes.some(({ subject }) => subject === key)
+        if (!isExplained) expect.soft(design?.components[sourceKeys.indexOf(key)]?.kind, key).toBe(kind)
+      }
+  })
 })

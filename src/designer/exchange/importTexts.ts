@@ -330,11 +330,16 @@ export const unreached: LocalizedText = {
   en: 'No path leads here from a client, so a fault here tests nothing. Connect it if it serves requests, or else remove it.',
   fr: 'Aucun client n’atteint ce composant : une panne n’y teste donc rien. Connectez-le s’il sert des requêtes, et supprimez-le sinon.',
 }
+export const unconsumed: LocalizedText = {
+  en: 'No worker consumes this queue, so it will fill up. If a service that seems to publish to it is really its consumer, change that service’s kind to worker, or end its name with “worker” in the file. Otherwise, add a worker to the design.',
+  fr: 'Aucun worker ne consomme cette file, qui finira par se remplir. Si un service qui semble y publier est en fait son consommateur, donnez-lui le type « worker », ou terminez son nom par « worker » dans le fichier. Sinon, ajoutez un worker à l’architecture.',
+}
 
 export const users: LocalizedText = { en: 'Users', fr: 'Utilisateurs' }
 
 export const NOTE_TITLES = {
   skipped: { en: 'Skipped', fr: 'Éléments ignorés' },
   unreached: { en: 'Without traffic', fr: 'Sans trafic' },
+  unconsumed: { en: 'Without a worker', fr: 'Sans worker' },
   adapted: { en: 'Adapted', fr: 'Éléments adaptés' },
 }

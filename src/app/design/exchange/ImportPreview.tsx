@@ -56,6 +56,7 @@ export function ImportPreview({ result, isPending }: Props) {
       <Notes kind="skipped" notes={notes} />
       {restorable.length > 0 && <KeepBoxes restorable={restorable} />}
       <Notes kind="unreached" notes={notes} />
+      <Notes kind="unconsumed" notes={notes} />
       <Notes kind="adapted" notes={notes} />
     </>
   )

@@ -21,3 +21,35 @@ test.each([
   const { text, kinds, kept } = useImportSource.getState()
   expect([text, kinds.size, kept.length]).toEqual([texts.at(-1), count, count])
 })
+
+const compose = (app: string, port: number, database: string) => `services:
+  ${app}:
+    build: .
+    restart: always
+    ports:
+      - ${port}:${port}
+    depends_on:
+      - redis
+  redis:
+    image: redis:8
+  db:
+    image: ${database}
+`
+const STORE = compose('shop', 8080, 'postgres:17')
+
+test.each([
+  ['a keystroke in a service’s name', STORE.replace('shop', 'shops'), 1],
+  ['another port and another database', compose('shop', 3000, 'mysql:9'), 1],
+  ['one more service', `${STORE}  mailer:\n    build: ./mailer\n`, 1],
+  ['another project with the same stores', compose('blog', 3000, 'postgres:17'), 0],
+  [
+    'another project with the same fields and names',
+    'services:\n  shop:\n    build: ./api\n    ports:\n      - 80:80\n    depends_on:\n      - db\n  db:\n    image: mongo:8\n',
+    0,
+  ],
+])('in a Compose file, %s leaves the corrections that still apply', (_, text, count) => {
+  useImportSource.setState({ text: STORE, kinds: new Map([['db', 'cache']]), kept: ['db'] })
+  editImport(text)
+  const { kinds, kept } = useImportSource.getState()
+  expect([kinds.size, kept.length]).toEqual([count, count])
+})

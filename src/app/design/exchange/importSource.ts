@@ -23,14 +23,39 @@ export function editImport(text: string): void {
   useImportSource.setState((source) => (isSameFile(source.text, text) ? { text } : { ...EMPTY, text }))
 }
 
-/** True if at least half of the shorter text's lines, or of its statements on one line, are in the other. */
+/**
+ * True if only one statement has changed. Otherwise, the texts must name the same parts, and share at least half of the
+ * shorter one's values. A statement is a line, or a part of one.
+ */
 function isSameFile(before: string, after: string): boolean {
   const [old, edited] = [statementsOf(before), statementsOf(after)]
   // Two flowcharts can have the same heading and arrows, and differ only in their labels.
-  const labelled = [...old].filter((statement) => /\w[[({]/.test(statement))
+  const labelled = old.filter((statement) => /\w[[({]/.test(statement))
   if (labelled.length > 1 && !labelled.some((statement) => after.includes(statement))) return false
-  const shared = [...old].filter((statement) => edited.has(statement)).length
-  return shared > 0 && shared >= Math.min(old.size, edited.size) / 2
+  const changed = Math.max(countMissing(old, edited), countMissing(edited, old))
+  if (changed <= 1 && changed < old.length) return true
+  // Two Compose files can have the same stores, and differ only in their own services.
+  const [oldServices, services] = [servicesOf(before), servicesOf(after)]
+  if (countMissing(oldServices, services) > 0 && countMissing(services, oldServices) > 0) return false
+  const [oldValues, values] = [old.filter(hasValue), edited.filter(hasValue)]
+  const shared = oldValues.length - countMissing(oldValues, values)
+  return shared > 0 && shared >= Math.min(oldValues.length, values.length) / 2
 }
 
-const statementsOf = (text: string): Set<string> => new Set(text.match(/[^\s;,][^\n;,]*/g))
+const statementsOf = (text: string): string[] => [...new Set(text.match(/[^\s;,][^\n;,]*/g))]
+
+/** False for what any Compose file has, such as `ports:` or a closing brace. */
+const hasValue = (statement: string): boolean => /\w/.test(statement) && !/:[\s[{]*$/.test(statement)
+
+function countMissing(items: readonly string[], others: readonly string[]): number {
+  const known = new Set(others)
+  return items.filter((item) => !known.has(item)).length
+}
+
+/** The keys that are indented like the first one after `services:`. The text need not be valid while it is edited. */
+function servicesOf(text: string): string[] {
+  const keys = [...text.matchAll(/^([ \t]*)["']?([\w.-]+)["']?:/gm)]
+  const start = keys.findIndex(([, , name]) => name === 'services')
+  const below = start < 0 ? [] : keys.slice(start + 1)
+  return below.flatMap(([, indent, name = '']) => (indent === below[0]?.[1] ? name : []))
+}

@@ -23,6 +23,7 @@ import {
   settleWorker,
   skipCallsToWorker,
   skipEchoes,
+  skipRepublishing,
   splitQueue,
 } from './queueRules.ts'
 import { applyRule } from './rule.ts'
@@ -40,6 +41,7 @@ export function adaptSketch(sketch: Sketch, lang: Language): Sketch {
     readFromStore,
     findConsumer,
     pullFromQueue,
+    skipRepublishing,
     settleWorker,
     skipEchoes,
     addConsumers,

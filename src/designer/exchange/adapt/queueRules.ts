@@ -79,13 +79,25 @@ export const pullFromQueue: Rule = (box, sketch) => {
   }
 }
 
+/** A service that only a queue feeds gives up publishing to it, since it would have no work left if it gave up consuming. */
+export const skipRepublishing: Rule = (box, sketch) => {
+  const queue = targetsOf(sketch, box).find((one) => one.kind === 'queue' && sourcesOf(sketch, box).includes(one))
+  const isOnlyFedByQueue = (one: Box) => {
+    const sources = sourcesOf(sketch, one)
+    return sources.length === 1 && sources[0] === queue
+  }
+  if (box.kind !== 'service' || !queue || !isOnlyFedByQueue(box)) return null
+  if (sourcesOf(sketch, queue).every(isOnlyFedByQueue)) return null
+  return { removed: [arrowBetween(box, queue)], notes: [skipped(arrowName(box, queue), texts.republishing)] }
+}
+
 export const settleWorker: Rule = (box, sketch) => {
   const sources = sourcesOf(sketch, box)
   const isConsumer = sources.length === 1 && sources.every(is('queue'))
   const isProducer = targetsOf(sketch, box).some((target) => sources.includes(target))
   const isOwn = !box.isOutside && !namesThirdParty(box.name)
   if (box.kind === 'service' && isConsumer && isProducer) return { boxes: [{ ...box, isStage: true }] }
-  if (box.kind === 'service' && isConsumer && isOwn) return { boxes: [{ ...box, kind: 'worker' }] }
+  if (box.kind === 'service' && isConsumer && isOwn && !box.isKindChosen) return { boxes: [{ ...box, kind: 'worker' }] }
   if (box.kind !== 'worker' || isConsumer) return null
   return convert({ ...box, isBackground: sources.length === 0 && !box.isPublic }, 'service', texts.workerAsService)
 }

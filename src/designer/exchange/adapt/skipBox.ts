@@ -1,6 +1,16 @@
 import * as texts from '../importTexts.ts'
-import { arrowBetween, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
-import type { Rule } from './rule.ts'
+import { namesPooler } from '../sketch/guessKind.ts'
+import { namesRegistry } from '../sketch/guessTool.ts'
+import { arrowBetween, type Box, cluesOf, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
+import { is, type Rule } from './rule.ts'
+
+/** A service that is called “discovery” is a registry, unless it has data, as one that recommends products would. */
+export const markRegistry: Rule = (box, sketch) => {
+  if (box.kind !== 'service' || box.whySkipped || !namesRegistry(box.heading ?? box.name)) return null
+  const isStore = (other: Box) => is('cache', 'database', 'queue')(other) || namesPooler(cluesOf(other))
+  const hasStore = [...targetsOf(sketch, box), ...sourcesOf(sketch, box)].some(isStore)
+  return hasStore ? null : { boxes: [{ ...box, whySkipped: texts.tooling }] }
+}
 
 /** Leaves out a box that is no component, unless the user keeps it. An arrow carries on through an annotation. */
 export const skipBox: Rule = (box, sketch) => {

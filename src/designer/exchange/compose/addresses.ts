@@ -30,6 +30,8 @@ const ADDRESS_VARIABLE =
   /(?:host|hostname|server|addr|address|url|uri|endpoint|broker|node|upstream|backend|seed|point|_base|dsn)(?:e?s)?$/i
 /** These variables list who may call the service. */
 const CALLERS_VARIABLE = /cors|origins?$|allowed|trusted|no_proxy|virtual_host/i
+/** The start of a gRPC target, as in `dns:orders`. In `dns://10.0.0.2:53/orders`, the authority is only the name server. */
+const RESOLVER = /(?<![^\s,;="'])(?:dns|xds):(?:\/\/[^\s/]*\/(?=\w)|(?=[a-zA-Z]))/g
 /**
  * A host in a URL or a connection string, or before a port. A path names none, as in `wss:///chat` once its variable is
  * gone, except in a gRPC target, such as `dns:///orders`.
@@ -45,8 +47,8 @@ const FILE_URL = /\b(?:file|unix|sqlite\w*):\S*/gi
 /** In lower case. A bare word counts only in a variable that holds an address: `POSTGRES_USER=postgres` names no host. */
 function hostsIn({ linkAliases }: ComposeService, [variable, value]: Setting, addressVariable: RegExp): string[] {
   if (CALLERS_VARIABLE.test(variable)) return []
-  const withoutCredentials = value.replace(/\/\/[^\s/]*@/g, '//')
-  const addressed = [...withoutCredentials.matchAll(HOST)].map(([, inUrl, beforePort]) => inUrl ?? beforePort ?? '')
+  const urls = value.replace(/\/\/[^\s/]*@/g, '//').replace(RESOLVER, '//')
+  const addressed = [...urls.matchAll(HOST)].map(([, inUrl, beforePort]) => inUrl ?? beforePort ?? '')
   const bare = value.split(/[\s,;"']+/).map((word) => word.replace(/:$/, ''))
   const hosts = [...addressed, ...(addressVariable.test(variable) ? bare : [])].map((host) => host.toLowerCase())
   return hosts.map((host) => linkAliases.get(host) ?? host)

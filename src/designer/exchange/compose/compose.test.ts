@@ -668,6 +668,14 @@ test.each([
   ['//board/socket', true],
   ['dns:///board:50051', true],
   ['xds:///board', true],
+  ['dns:board', true],
+  ['dns:board:50051', true],
+  ['dns://127.0.0.11:53/board:50051', true],
+  ['dns://10.0.0.2/board', true],
+  ['dns://board:50051', true],
+  ['dns://board:53/orders', false],
+  ['xds://control.example.org/board', true],
+  ['subjectAltName=DNS:board', false],
 ])('the address %s names the service “board”: %s', (address, isNamed) => {
   const { wiring } = imported(compose(`portal: { ports: [80], environment: { LINK: "${address}" } }`, 'board:'))
   expect(wiring.includes('portal > board')).toBe(isNamed)
@@ -798,4 +806,50 @@ test('the alias of a link names its service, only for the service that has the l
   )
   expect(wiring).toEqual(['Users > web', 'web > db'])
   expect(notes.match(/^.*(?=: This setting seems)/gm)).toEqual(['admin.DB_HOST'])
+})
+
+test('a name server is not taken for something outside the file that the service calls', () => {
+  const { notes } = imported(
+    compose('portal: { ports: [80], environment: { LINK: "dns://10.0.0.2:53/board" } }', 'board:'),
+  )
+  expect(notes).toBe('')
+})
+
+describe('a service registry', () => {
+  const withRegistry = (name: string, dependencies = '[]') =>
+    compose(
+      `${name}: { build: ./registry, ports: [8761], depends_on: ${dependencies} }`,
+      `loans: { build: ./loans, ports: [80], depends_on: [${name}, db] }`,
+      'db: { image: postgres }',
+    )
+
+  test.each(['discovery', 'service-registry', 'service_registry'])(
+    'called %s is skipped like discovery-server',
+    (name) => {
+      const [{ wiring, notes }, known] = [imported(withRegistry(name)), imported(withRegistry('discovery-server'))]
+      expect(wiring).toEqual(['Users > loans', 'loans > db'])
+      expect(notes).toBe(known.notes.replace('discovery-server', name))
+      expect(imported(withRegistry(name), { kept: [name] }).wiring).toContain(`loans > ${name}`)
+    },
+  )
+
+  test('is not assumed if the service has a store, or a longer name', () => {
+    expect(imported(withRegistry('discovery', '[db]')).wiring).toContain('discovery > db')
+    expect(imported(withRegistry('music-discovery')).wiring).toContain('loans > music-discovery')
+  })
+})
+
+test('a queue without a worker gets a note, whose advice works', () => {
+  const withConsumer = (name: string) =>
+    compose(
+      'mq: { image: rabbitmq }',
+      'portal: { build: ./portal, ports: [80], depends_on: [mq] }',
+      `${name}: { build: ./mail, ports: [81], depends_on: [mq] }`,
+    )
+  expect(imported(withConsumer('mail-service')).notes).toMatch(/^mq: No worker consumes this queue/)
+  const corrected = imported(withConsumer('mail-service'), { kinds: new Map([['mail-service', 'worker']]) })
+  const renamed = imported(withConsumer('mail-service-worker'))
+  expect(corrected.wiring).toEqual(['Users > portal', 'mq > mail-service', 'portal > mq'])
+  expect(renamed.wiring).toEqual(['Users > portal', 'mq > mail-service-worker', 'portal > mq'])
+  expect(corrected.notes + renamed.notes).not.toContain('No worker')
 })

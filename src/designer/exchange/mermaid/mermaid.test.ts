@@ -266,3 +266,34 @@ test('a port is no part of an id', () => {
   )
   expect(design.components.map(({ id }) => id)).toEqual(['user', 'shop', 'postgresql', 'route53', 'auth'])
 })
+
+test('a service registry is skipped, unless it has a store', () => {
+  expect(chart('API --> R[Service Registry]\nAPI --> DB').wiring).toEqual(['API > DB', 'Users > API'])
+  expect(chart('API --> R[Discovery] --> DB').wiring).toContain('API > Discovery')
+})
+
+describe('a service that publishes to the queue that it consumes', () => {
+  const LOOP = 'Kafka --> Invoicing --> Kafka\nInvoicing --> DB'
+
+  test('keeps consuming if nothing else calls it, and gets no users', () => {
+    const { wiring, kinds, notes } = chart(`API --> Kafka\n${LOOP}`)
+    expect(wiring).toEqual(['API > Kafka', 'Invoicing > DB', 'Kafka > Invoicing', 'Users > API'])
+    expect(kinds.Invoicing).toBe('worker')
+    expect(notes).toMatch(/^Invoicing → Kafka: What this worker publishes was dropped/)
+  })
+
+  test('still publishes to another queue', () => {
+    const { wiring } = chart(`API --> Kafka\nInvoicing --> SQS --> Archiver\n${LOOP}`)
+    expect(wiring).toEqual(expect.arrayContaining(['Kafka > Invoicing', 'Invoicing > SQS']))
+  })
+
+  test.each([
+    ['something else calls it', 'API --> Kafka\nAPI --> Invoicing'],
+    ['no other publisher remains', ''],
+    ['the other publishers are like it', 'Kafka --> Shipping --> Kafka'],
+  ])('keeps publishing if %s', (_, rest) => {
+    const { wiring, notes } = chart(`${LOOP}\n${rest}`)
+    expect(wiring).toContain('Invoicing > Kafka')
+    expect(notes).toContain('Kafka → Invoicing: Requests or messages would go round in a cycle.')
+  })
+})

@@ -2,7 +2,7 @@
 import type { Component, Connection, Design } from '../../design.ts'
 import { componentPlace, markGuesses } from '../../document/guesses.ts'
 import * as schema from '../../document/schema.ts'
-import { clientsOf } from '../../document/wiring.ts'
+import { clientsOf, kindOf } from '../../document/wiring.ts'
 import { editComponent, editConnection } from '../../editing/changes.ts'
 import { checkEdit, type EditResult } from '../../editing/checkEdit.ts'
 import { addComponent } from '../../editing/components.ts'
@@ -81,6 +81,9 @@ export function buildDesign(sketch: Sketch): EditResult & { readonly notes: read
   for (const [service, cache] of fronted) notes.push(adapted(cache.name, texts.cacheBeforeService(service.name)))
   design = withoutIdleBacklogs(design)
   notes.push(...unreachedNotes(design, sketch.boxes.filter(({ isStage }) => isStage).map(idOf)))
+  for (const box of sketch.boxes)
+    if (!box.isExact && lacksWorker(design, idOf(box)))
+      notes.push({ kind: 'unconsumed', subject: box.name, why: texts.unconsumed })
   const counted = sketch.boxes.filter(({ replicas }) => replicas).map((box) => componentPlace(idOf(box)))
   return { ...checkEdit(markGuesses(design, (place, field) => field === 'replicas' && counted.includes(place))), notes }
 }
@@ -113,6 +116,9 @@ function settingsOf(box: Box): Partial<Component> {
 
 const hasTraffic = (design: Design, id: string): boolean =>
   clientsOf(design).some((client) => reaches(design, client.id, id, 'calls-and-messages'))
+
+const lacksWorker = (design: Design, id: string): boolean =>
+  kindOf(design, id) === 'queue' && hasTraffic(design, id) && !design.connections.some(({ from }) => from === id)
 
 /** No run could test the backlog of a queue without traffic, so `weak-points` would fail on an objective that nobody wrote. */
 function withoutIdleBacklogs(design: Design): Design {

@@ -14,6 +14,8 @@ const INFRASTRUCTURE = anyOf(`\\d+ server agent master worker node ui db databas
   blackbox statsd jmx mysqld e.2.e unit integration smoke load api app frontend backend`)
 
 export const isTool = (name: string): boolean => wordsOf(name).search(TOOLS) >= 0 || isOnlyAbout(name, TOOL_WORDS)
+/** True for a name that a tool and a real service could both have. */
+export const namesRegistry = (name: string): boolean => /^(?:discovery|service registry)$/.test(wordsOf(name))
 export const isJob = (name: string): boolean => JOBS.test(wordsOf(name)) || isOnlyAbout(name, JOB_WORDS)
 /** True for “Celery beat”, which would pass for a worker. A plain “scheduler” may be a service that books meetings. */
 export const namesScheduler = (name: string): boolean =>

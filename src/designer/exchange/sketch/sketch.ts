@@ -55,9 +55,9 @@ export interface Arrow {
   readonly to: string
 }
 
-/** Tells the user that a part of the file was left out, was not taken literally, or gets no request. */
+/** Tells the user that a part of the file was left out, was not taken literally, gets no request, or has no worker. */
 export interface ImportNote {
-  readonly kind: 'skipped' | 'adapted' | 'unreached'
+  readonly kind: 'skipped' | 'adapted' | 'unreached' | 'unconsumed'
   /** The part, in the file's own words. */
   readonly subject: string
   readonly why: LocalizedText
