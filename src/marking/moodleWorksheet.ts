@@ -97,10 +97,13 @@ function fillRows(worksheet: Worksheet, outcomes: readonly RowOutcome[]): Filled
 }
 
 /**
- * The least grade that Moodle stores, which its usual two decimals show as 0. In `process_import_grades`, Moodle 5.3 skips
- * every 0 (see `$grademodified`), and 4.5 and 5.2 skip it for a student who has only a comment.
+ * The importer takes this for a grade, and the database, which keeps five decimals, rounds it to a true 0.
+ * - A plain 0 may be skipped. In `process_import_grades`, Moodle 5.3 skips every one (see `$grademodified`), and 4.5 and
+ *   5.2 skip it for a student who has only a comment.
+ * - A tiny grade that is stored can abort the upload. mod/assign/classes/penalty/helper.php divides a late penalty by it,
+ *   and the result overflows its column.
  */
-const STORED_ZERO = '0.00001'
+const STORED_ZERO = '0.000001'
 
 function hasZeroAlready({ cells, grade }: FilledRow, { gradeIndex }: Worksheet): boolean {
   return grade === 0 && isGrade(cells[gradeIndex] ?? '', 0)

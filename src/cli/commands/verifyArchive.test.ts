@@ -90,7 +90,7 @@ describe('verify', () => {
       `verify sheet.csv ${ASSIGNMENT} --no-attachments --moodle up.csv --csv marks.csv`,
       INPUTS,
     )
-    expect(column(written['up.csv'], 'Grade')).toEqual(['5', '', '0.00001', '', ''])
+    expect(column(written['up.csv'], 'Grade')).toEqual(['5', '', '0.000001', '', ''])
     expect(column(written['marks.csv'], 'leader-election/two-leaders')).toEqual(['1', '', '0', '', '0'])
     expect(column(written['marks.csv'], 'Points')).toEqual(['1', '', '0', '', '0'])
     expect(out).toMatch(
@@ -103,12 +103,12 @@ describe('verify', () => {
   test('fills in the worksheet from the archive, and sends feedback only to rows that have none', async () => {
     const command = `verify class.zip sheet.csv ${ASSIGNMENT} --missing-as-zero --moodle up.csv --feedback why.csv`
     const { err, written } = await runCommand(command, INPUTS)
-    expect(column(written['up.csv'], 'Grade')).toEqual(['5', '10', '0.00001', '', ''])
+    expect(column(written['up.csv'], 'Grade')).toEqual(['5', '10', '0.000001', '', ''])
     expect(parse(written['up.csv']).columns).not.toContain('Feedback comments')
     expect([...parse(written['why.csv'])]).toMatchObject([
       {
         Identifier: 'Participant 32',
-        Grade: '0.00001',
+        Grade: '0.000001',
         'Feedback comments': expect.stringMatching(
           /^<p>.*: 0 \/ 1<br>This link is the assignment as it was set, with no attempt in it\.<\/p><p>.*No answer/,
         ),

@@ -40,7 +40,7 @@ const ANSWERS = [
   [`${TENTH_TERM} ${TWO_LEADERS.replace('challenge', 'engine=4&challenge').slice(0, -4)}`],
 ] as const
 /** Moodle skips the empty cells of the last two rows, without a link and with a truncated one. */
-const GRADES = ['20', '13.33', '0.00001', '', '']
+const GRADES = ['20', '13.33', '0.000001', '', '']
 
 const english = worksheet(ENGLISH, '20.00', ANSWERS)
 const french = worksheet(FRENCH, '20,00', ANSWERS)
@@ -171,7 +171,7 @@ test.each([
   expect(result).toMatchObject({ code: 2, out: '', rows: [], err: expect.stringContaining(message) })
 })
 
-test('both uploads write a zero that Moodle stores, unless it already has one', async () => {
+test('both uploads write a zero that Moodle imports and rounds to 0, unless it already has one', async () => {
   const failure = `${SITE}?challenge=two-leaders&do=cut+n1--n2+from+1s&end`
   const earlier = ['', '20.00', '0.00', '0,00001']
   const [headings = [], ...rows] = worksheet(
@@ -186,7 +186,7 @@ test('both uploads write a zero that Moodle stores, unless it already has one', 
     csvParseRows(written[file] ?? '')
       .map((cells) => cells[index])
       .slice(1)
-  for (const file of ['out.csv', 'why.csv']) expect(cellsOf(file, GRADE)).toEqual(['0.00001', '0.00001', '', ''])
+  for (const file of ['out.csv', 'why.csv']) expect(cellsOf(file, GRADE)).toEqual(['0.000001', '0.000001', '', ''])
   expect(cellsOf('marks.csv', 1)).toEqual(['0', '0', '0', '0'])
 
   const { err } = await fill(csvFormatRows([headings, ...rows]), options)

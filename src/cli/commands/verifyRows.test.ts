@@ -211,7 +211,7 @@ test.each(['en', 'fr'] as const)(
     expect(Object.keys(written)).toHaveLength(4)
     for (const file of Object.values(written)) expect(file).not.toMatch(/(?:^|[,;\t\r\n])[ "]*[=+\-@]/)
     const [row] = csvParse(written.c?.slice(1) ?? '')
-    expect(row).toMatchObject({ Identifier: 'Participant 1', Grade: '0.00001', 'Maximum grade': '20,00' })
+    expect(row).toMatchObject({ Identifier: 'Participant 1', Grade: '0.000001', 'Maximum grade': '20,00' })
     expect(findLinks(row?.['Online text'] ?? '')).toEqual(findLinks(noted))
     expect(findLinks(written.a ?? '')[0]?.params).toContainEqual(['note', '1s: a,=1, b'])
   },

@@ -69,11 +69,11 @@ test('from Moodle’s two downloads to its two uploads, a stray link costs nothi
   await expect(page.getByText(/submitted again .* Dee Ray \(4.00 in Moodle, 20 here\)/)).toBeVisible()
   await expect(page.getByRole('checkbox', { description: /attempted by 1$/, checked: false })).toBeVisible()
   await audit(page, 'earlier grade')
-  expect(await uploaded('Download the feedback')).toEqual(['Cy Young: 0.00001'])
+  expect(await uploaded('Download the feedback')).toEqual(['Cy Young: 0.000001'])
   expect(await uploaded('Download for Moodle')).toEqual([
     'Ada King: 20',
     'Bob Kahn: ',
-    'Cy Young: 0.00001',
+    'Cy Young: 0.000001',
     'Dee Ray: 20',
   ])
 
@@ -81,7 +81,7 @@ test('from Moodle’s two downloads to its two uploads, a stray link costs nothi
   await page.getByRole('textbox', { name: /two leaders.*Bob Kahn/ }).fill('0.5')
   expect(await uploaded('Download for Moodle')).toContain('Bob Kahn: ')
   await tick(page, 'Replace with 10, Bob Kahn')
-  expect(await uploaded('Download the feedback')).toEqual(['Bob Kahn: 10', 'Cy Young: 0.00001'])
+  expect(await uploaded('Download the feedback')).toEqual(['Bob Kahn: 10', 'Cy Young: 0.000001'])
   expect(await uploaded('Download for Moodle')).toContain('Bob Kahn: 10')
 })
 
