@@ -89,6 +89,12 @@ test('what is being typed survives Back, a reload, and a dialog that is dismisse
   const texts = faultTexts.en
   const line = dialog.getByRole('textbox', { name: texts.line(1) })
   const script = dialog.getByRole('textbox', { name: texts.script })
+  const newLine = dialog.getByRole('textbox', { name: texts.addLabel })
+  async function dismissAndReopen(): Promise<void> {
+    await page.mouse.click(5, 5)
+    await expect(dialog).toHaveCount(0)
+    await page.keyboard.press('f')
+  }
   async function goBackAndReturn(): Promise<void> {
     await page.goBack()
     await expect(page).toHaveTitle(/Saga/)
@@ -119,12 +125,26 @@ test('what is being typed survives Back, a reload, and a dialog that is dismisse
   await expect(lab.marker('crash n3 at 3s')).toBeVisible()
 
   await page.keyboard.press('f')
+  await newLine.fill('crash n5 at')
+  await line.fill('crsh n3 at 3s')
+  await dismissAndReopen()
+  await expect(newLine).toHaveValue('crash n5 at')
+  await expect(line).toHaveValue('crsh n3 at 3s')
+  await expect(line).toHaveAttribute('aria-invalid', 'true')
+
   await dialog.getByRole('radio', { name: texts.asText }).check({ force: true })
   await script.fill('crash n4 at 4s')
-  await page.mouse.click(5, 5)
-  await expect(dialog).toHaveCount(0)
-  await page.keyboard.press('f')
+  await dismissAndReopen()
   await expect(script).toHaveValue('crash n4 at 4s')
+  await script.fill('crash n4 at 4s\ncrsh n5 at 5s')
+  await dialog.getByRole('button', { name: texts.apply }).click()
+  await expect(script).toHaveAttribute('aria-invalid', 'true')
+  await dismissAndReopen()
+  await expect(script).toHaveValue('crash n4 at 4s\ncrsh n5 at 5s')
+
+  await page.goBack()
+  await expect(page).toHaveTitle(/Saga/)
+  await expect(script).toHaveValue('')
 })
 
 test('a new tab starts with the last run, and each tab then keeps its own @exhaustive', async ({ page, context }) => {

@@ -1,26 +1,26 @@
 // The form for adding an intervention by typing it as one line.
-import { type FormEvent, useId, useState } from 'react'
+import { type FormEvent, useId } from 'react'
 import controls from '../../ui/components/controls.module.css'
 import { useTexts } from '../../ui/i18n/messages.ts'
 import { addLine, interventionTime } from './activeFaults.ts'
 import css from './Faults.module.css'
 import { LineErrorMessage } from './LineErrorMessage.tsx'
-import type { LineError, LineSyntax } from './script.ts'
+import type { LineSyntax } from './script.ts'
 import { faultTexts } from './texts.ts'
+import { keepUnapplied, useUnapplied } from './unappliedText.ts'
+
+const FIELD = 'new line'
 
 export function AddLine({ syntax, exampleNode }: { readonly syntax: LineSyntax; readonly exampleNode: string }) {
   const texts = useTexts(faultTexts)
-  const [draft, setDraft] = useState('')
-  const [error, setError] = useState<Omit<LineError, 'line'> | null>(null)
+  const { text: draft = '', error } = useUnapplied(FIELD) ?? {}
   const errorId = useId()
 
   const add = (text: string) => {
-    setDraft(text)
     const parsed = syntax.parse(text, interventionTime())
-    if (!('intervention' in parsed)) return setError({ text, ...parsed })
+    if (!('intervention' in parsed)) return keepUnapplied(FIELD, { text, error: { text, ...parsed } })
     const [problem] = addLine(parsed.intervention)
-    setError(problem ? { text, why: problem.why } : null)
-    if (!problem) setDraft('')
+    keepUnapplied(FIELD, problem && { text, error: { text, why: problem.why } })
   }
   const submit = (event: FormEvent) => {
     event.preventDefault()
@@ -31,13 +31,13 @@ export function AddLine({ syntax, exampleNode }: { readonly syntax: LineSyntax; 
       <input
         className={`${controls.field} ${css.text}`}
         aria-label={texts.addLabel}
-        aria-invalid={error !== null}
+        aria-invalid={error !== undefined}
         aria-describedby={error ? errorId : undefined}
         placeholder={syntax.format({ kind: 'crash', node: exampleNode, at: interventionTime() })}
         spellCheck={false}
         autoComplete="off"
         value={draft}
-        onChange={(event) => setDraft(event.target.value)}
+        onChange={(event) => keepUnapplied(FIELD, { text: event.target.value, error })}
       />
       <button type="submit" className={controls.primary}>
         {texts.add}

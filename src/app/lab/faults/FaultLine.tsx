@@ -1,5 +1,5 @@
 // One intervention as an editable line. It is validated on Enter or blur, and errors appear below it.
-import { type KeyboardEvent, useId, useState } from 'react'
+import { type KeyboardEvent, useId } from 'react'
 import { usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import { startTime } from '../../../sim/intervention.ts'
@@ -10,8 +10,9 @@ import { useTexts } from '../../ui/i18n/messages.ts'
 import { interventionTime } from './activeFaults.ts'
 import css from './Faults.module.css'
 import { LineErrorMessage } from './LineErrorMessage.tsx'
-import type { LineError, LineSyntax } from './script.ts'
+import type { LineSyntax } from './script.ts'
 import { faultTexts } from './texts.ts'
+import { keepUnapplied, useUnapplied } from './unappliedText.ts'
 
 interface Props {
   readonly line: string
@@ -22,25 +23,23 @@ interface Props {
 
 export function FaultLine({ line, index, run, syntax }: Props) {
   const texts = useTexts(faultTexts)
-  const [draft, setDraft] = useState(line)
-  const [error, setError] = useState<Omit<LineError, 'line'> | null>(null)
+  const field = `line ${index} ${line}`
+  const { text: draft = line, error } = useUnapplied(field) ?? {}
   const errorId = useId()
 
   const commit = (text: string) => {
-    setDraft(text)
-    if (text.trim() === line) return setError(null)
+    if (text.trim() === line) return keepUnapplied(field, undefined)
     const parsed = syntax.parse(text, interventionTime())
-    if (!('intervention' in parsed)) return setError({ text, ...parsed })
+    if (!('intervention' in parsed)) return keepUnapplied(field, { text, error: { text, ...parsed } })
     const [problem] = useSession.getState().replaceIntervention(index, parsed.intervention)
-    setError(problem ? { text, why: problem.why } : null)
+    keepUnapplied(field, problem && { text, error: { text, why: problem.why } })
   }
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter') commit(draft)
     if (event.key === 'Escape' && draft !== line) {
       // Keeps the dialog open, so that Escape only discards the edit.
       event.preventDefault()
-      setDraft(line)
-      setError(null)
+      keepUnapplied(field, undefined)
     }
   }
   const seekToStart = () => {
@@ -55,12 +54,12 @@ export function FaultLine({ line, index, run, syntax }: Props) {
       <input
         className={`${controls.field} ${css.text}`}
         aria-label={texts.line(index + 1)}
-        aria-invalid={error !== null}
+        aria-invalid={error !== undefined}
         aria-describedby={error ? errorId : undefined}
         spellCheck={false}
         autoComplete="off"
         value={draft}
-        onChange={(event) => setDraft(event.target.value)}
+        onChange={(event) => keepUnapplied(field, { text: event.target.value, error })}
         onBlur={() => commit(draft)}
         onKeyDown={onKeyDown}
       />

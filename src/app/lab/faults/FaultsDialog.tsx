@@ -15,7 +15,7 @@ import css from './Faults.module.css'
 import { ScriptEditor } from './ScriptEditor.tsx'
 import { type LineSyntax, lineSyntaxOf } from './script.ts'
 import { faultTexts } from './texts.ts'
-import { readUnappliedScript } from './unappliedScript.ts'
+import { scriptFieldOf, useUnapplied } from './unappliedText.ts'
 
 interface Props {
   readonly run: Run
@@ -29,7 +29,8 @@ export function FaultsDialog({ run, pattern }: Props) {
   const syntax = useMemo(() => lineSyntaxOf(run, pattern, lang), [run, pattern, lang])
   const lines = useMemo(() => run.interventions.map(syntax.format), [run, syntax])
   const script = lines.join('\n')
-  const [mode, setMode] = useState<'list' | 'text'>(readUnappliedScript(script) === undefined ? 'list' : 'text')
+  const unappliedScript = useUnapplied(scriptFieldOf(run))
+  const [mode, setMode] = useState<'list' | 'text'>(unappliedScript ? 'text' : 'list')
   return (
     <Dialog title={texts.title} width="wide" onClose={closeDialog}>
       <p className={css.help}>{texts.help(exampleNode)}</p>
@@ -46,20 +47,13 @@ export function FaultsDialog({ run, pattern }: Props) {
         <CopyButton text={script} title={texts.copyAll} disabled={lines.length === 0} />
       </div>
       {mode === 'text' ? (
-        <ScriptEditor run={run} pattern={pattern} initialScript={script} />
+        <ScriptEditor run={run} pattern={pattern} runScript={script} />
       ) : (
         <>
           {lines.length === 0 && <p className={css.empty}>{texts.empty}</p>}
           <ol className={css.lines}>
             {lines.map((line, index) => (
-              <FaultLine
-                // The key includes the text, so that the field's draft is reset whenever the line changes.
-                key={`${index} ${line}`}
-                line={line}
-                index={index}
-                run={run}
-                syntax={syntax}
-              />
+              <FaultLine key={`${index} ${line}`} line={line} index={index} run={run} syntax={syntax} />
             ))}
           </ol>
           <AddLine syntax={syntax} exampleNode={exampleNode} />

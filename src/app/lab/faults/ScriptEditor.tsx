@@ -13,33 +13,45 @@ import css from './Faults.module.css'
 import { LineErrorMessage } from './LineErrorMessage.tsx'
 import { countRemoved, isAllInvalid, type LineError, type ValidatedScript, validateScript } from './script.ts'
 import { faultTexts } from './texts.ts'
-import { forgetUnappliedScript, keepUnappliedScript, readUnappliedScript } from './unappliedScript.ts'
+import { keepUnapplied, scriptFieldOf, useUnapplied } from './unappliedText.ts'
 
 interface Props {
   readonly run: Run
   readonly pattern: Pattern
   /** The run's interventions, one per line. */
-  readonly initialScript: string
+  readonly runScript: string
+}
+
+/** The outcome of “Apply”, which is shown for as long as the run has the lines that it left. */
+interface Applied extends ValidatedScript {
+  readonly field: string
+  readonly text: string
+  readonly removed: number
 }
 
 const MAX_ERRORS_SHOWN = 50
 
-export function ScriptEditor({ run, pattern, initialScript }: Props) {
+export function ScriptEditor({ run, pattern, runScript }: Props) {
   const lang = usePreferences((preferences) => preferences.lang)
   const texts = useTexts(faultTexts)
-  const [script, setScript] = useState(readUnappliedScript(initialScript) ?? initialScript)
-  const [result, setResult] = useState<(ValidatedScript & { readonly removed: number }) | null>(null)
+  const field = scriptFieldOf(run)
+  const [applied, setApplied] = useState<Applied | null>(null)
+  const result = applied?.field === field ? applied : null
+  const cleanScript = result?.errors.length === 0 ? result.text : runScript
+  const script = useUnapplied(field)?.text ?? cleanScript
   const firstError = useReveal<HTMLLIElement>(result)
 
   const apply = (text: string) => {
     const validated = validateScript(text, run, pattern, lang)
-    setScript(text)
-    setResult({ ...validated, removed: countRemoved(validated, run) })
-    if (isAllInvalid(validated)) return
-    forgetUnappliedScript()
-    reportProblems(
-      useSession.getState().applyEdit((current) => ({ ...current, interventions: validated.interventions })),
-    )
+    const { interventions, errors } = validated
+    const problems = isAllInvalid(validated)
+      ? []
+      : useSession.getState().applyEdit((current) => ({ ...current, interventions }))
+    reportProblems(problems)
+    const newField = scriptFieldOf(useSession.getState().run ?? run)
+    keepUnapplied(field, undefined)
+    keepUnapplied(newField, errors.length + problems.length > 0 ? { text } : undefined)
+    setApplied({ ...validated, field: newField, text, removed: countRemoved(validated, run) })
   }
   const replaceLine = ({ line }: LineError, suggestion: string) => {
     const lines = script.split(/\r\n|[\r\n]/)
@@ -55,10 +67,7 @@ export function ScriptEditor({ run, pattern, initialScript }: Props) {
         rows={Math.min(14, Math.max(6, script.split('\n').length + 1))}
         spellCheck={false}
         value={script}
-        onChange={({ target }) => {
-          setScript(target.value)
-          keepUnappliedScript(initialScript, target.value)
-        }}
+        onChange={({ target: { value } }) => keepUnapplied(field, value === cleanScript ? undefined : { text: value })}
       />
       <div className={css.bar}>
         <button type="button" className={controls.primary} onClick={() => apply(script)}>
