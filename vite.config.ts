@@ -8,6 +8,7 @@ import { lesson } from './build/lesson.ts'
 import { lessonPages } from './build/lessonPages/lessonPages.ts'
 import { licences } from './build/licences.ts'
 import { offline } from './build/offline.ts'
+import { barePages } from './build/previews/barePages.ts'
 import { previews } from './build/previews/previews.ts'
 import { protocolSources } from './build/protocolSources.ts'
 import { sourceStamp } from './build/sourceStamp.ts'
@@ -33,7 +34,7 @@ export default defineConfig({
     lesson(),
     protocolSources(),
     lessonPages(site),
-    site !== null && previews(site),
+    site === null ? barePages() : previews(site),
     contentSecurityPolicy(),
     licences(),
     offline(),

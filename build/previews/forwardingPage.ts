@@ -8,7 +8,11 @@ import { previewTexts } from './texts.ts'
 const ROOT = '../../../'
 
 /** `replace` keeps this page out of the history. A link that lost its fragment opens what it previews. */
-const SCRIPT = `<script>location.replace('${ROOT}' + location.search + (location.hash || document.links[0].hash))</script>`
+function printScript(defaultHash: string): string {
+  return `<script>location.replace('${ROOT}'+location.search+(location.hash||${defaultHash}))</script>`
+}
+
+const SCRIPT = printScript('document.links[0].hash')
 const POLICY = `default-src 'none'; script-src ${inlineScriptHashes(SCRIPT)}; base-uri 'none'; form-action 'none'`
 
 /** The page has no canonical address and no `og:url`, because a site could link to that instead, without the run. */
@@ -33,4 +37,9 @@ ${SCRIPT}
 </body>
 </html>
 `
+}
+
+/** The same without a preview. There are hundreds of them, and the site's zip has little room, so it has nothing else. */
+export function printBareForwardingPage(hash: string): string {
+  return `<!doctype html>${printScript(JSON.stringify(hash))}\n`
 }

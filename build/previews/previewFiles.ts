@@ -1,9 +1,9 @@
-import { previewPageOf } from '../../src/runs/links/previewPage.ts'
 import { LANGUAGES } from '../lessonPages/frame.ts'
 import { demoScene } from '../lessonPages/scenes.ts'
 import { drawCover } from './cover.ts'
 import { printForwardingPage } from './forwardingPage.ts'
 import { coverOf } from './previewTags.ts'
+import { loadSubjectScene } from './subjectScene.ts'
 import { listSubjects } from './subjects.ts'
 import { previewTexts } from './texts.ts'
 
@@ -21,12 +21,10 @@ export async function listPreviewFiles(site: string, theme: string): Promise<Pre
   for (const language of LANGUAGES) {
     const { home: title, about: summary } = previewTexts[language]
     covers.set(coverOf(language), drawCover({ language, title, summary }, await demoScene(), theme))
-    for (const subject of await listSubjects(language)) {
-      const page = previewPageOf(subject.hash, language)
-      if (page === null || pages.has(page)) throw new Error(`${subject.hash} has no preview page of its own.`)
+    for (const [page, subject] of await listSubjects(language)) {
       const cover = page.replace(/html$/, 'png')
       pages.set(page, printForwardingPage(subject, subject.hash, site + cover))
-      covers.set(cover, drawCover(subject, await subject.loadScene(), theme))
+      covers.set(cover, drawCover(subject, await loadSubjectScene(subject), theme))
     }
   }
   return { pages, covers }

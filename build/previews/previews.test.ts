@@ -6,6 +6,7 @@ import { LESSON_IDS } from '../../src/app/learn/lesson/lessonList.ts'
 import { LAB_IDS } from '../../src/runs/links/previewPage.ts'
 import { DESIGN_ID } from '../../src/runs/subjects/designOfRun.ts'
 import { loadStoryPatterns, storiesOf } from '../../src/runs/walkthroughs/loadStoryPattern.ts'
+import { listBarePages } from './barePages.ts'
 import { listPreviewFiles } from './previewFiles.ts'
 import { toCoverPng } from './previews.ts'
 
@@ -26,6 +27,8 @@ test('every lesson, lab and story has a title, a description and a picture in bo
   expect(new Set(pages.keys())).toEqual(
     new Set(names.flatMap((name) => [`share/en/${name}.html`, `share/fr/${name}.html`])),
   )
+  // A later build without the address must not break a link.
+  expect([...(await listBarePages()).keys()]).toEqual([...pages.keys()])
 
   for (const [path, html] of pages) {
     // No mention, placeholder or Markdown is left.

@@ -80,7 +80,7 @@ export function testInBrowser(name: string, { packages, otherSystems, isInstalle
       expect(await page.call(() => navigator.serviceWorker.controller?.state)).toBe('activated')
     })
 
-    // The tested build has no share/ folder, so only the service worker can answer.
+    // The tested copy has no share/ folder, so only the service worker can answer.
     test('a shared link keeps its run', async () => {
       const run = '#/leader-election?variant=raft&until=5s&do=crash+n2+at+1s&at=2s&end'
       await page.navigate(`${address}share/en/lab/leader-election.html${run}`)

@@ -35,7 +35,8 @@ export const FAILING_SCRIPTS = {
 /** Returns a temporary copy of the site, whose page watches for errors before it runs anything else. */
 export function copyWatchedSite(site: string): string {
   const copy = mkdtempSync(join(tmpdir(), 'faultline-site-'))
-  cpSync(site, copy, { recursive: true })
+  // Without share/, a test can tell that the service worker answers a shared link.
+  cpSync(site, copy, { recursive: true, filter: (path) => path !== join(site, 'share') })
   for (const [name, script] of Object.entries({ watchErrors: WATCH_ERRORS, ...FAILING_SCRIPTS }))
     writeFileSync(join(copy, `${name}.js`), script)
   const page = join(copy, 'index.html')
