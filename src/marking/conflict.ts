@@ -1,5 +1,5 @@
-// Finds the teacher's entries that could give a student two totals, or a zero that was meant for a duplicate row. The
-// part then stays empty, until the teacher enters its points for that student.
+// Finds the teacher's entries that could give a student two totals, a classmate's points, or a zero that was meant for
+// a duplicate row. The part then stays empty, until the teacher enters its points for that student.
 import { type Adjustment, type Adjustments, storedAdjustmentOf } from './adjustment.ts'
 import { trustedMarkOf } from './doubts.ts'
 import { DEFAULT_POINTS, parsePoints, toHundredths } from './points.ts'
@@ -9,9 +9,10 @@ export interface Conflict {
   /**
    * - `differing`: the student's rows have different points;
    * - `partial-zero`: only some of them have an entry, which is 0, although the answer earns more;
+   * - `other-name`: they have several names, and one has no entry;
    * - `lookalike`: they have none, and a row that may be this student's has other points than those computed here.
    */
-  readonly cause: 'differing' | 'partial-zero' | 'lookalike'
+  readonly cause: 'differing' | 'partial-zero' | 'other-name' | 'lookalike'
   /** The points are as in "3 / 4". */
   readonly entries: readonly { readonly row: number; readonly points: string }[]
 }
@@ -49,6 +50,9 @@ function listEntries(row: Student, { points, bases }: Adjustment): Entry[] {
 function compareOwnEntries(student: Student, id: string, entries: readonly Entry[]): Conflict | null {
   const shares = new Set(entries.map(shareOf))
   if (shares.size > 1) return toConflict('differing', entries)
+  const names = student.sameStudent?.rowsByName ?? []
+  const hasEntry = (own: readonly Student[]) => entries.some(({ row }) => own.includes(row))
+  if (names.length > 1 && !names.every(hasEntry)) return toConflict('other-name', entries)
   const rows = rowsOf(student)
   const isPartialZero = shares.has(0) && entries.length < rows.length && rows.some((row) => markOf(row, id) > 0)
   return isPartialZero ? toConflict('partial-zero', entries) : null

@@ -86,9 +86,13 @@ export function describeConflict(title: string, { cause, entries }: Conflict): L
       en: `You entered a zero for “${title}” in only some of this student’s rows: ${list('en')}. Their answer earns more, so enter the points that count.`,
       fr: `Vous avez saisi un zéro pour « ${title} » dans une partie seulement des lignes de cet étudiant : ${list('fr')}. Sa réponse vaut davantage : saisissez les points qui comptent.`,
     },
+    'other-name': {
+      en: `You entered points for “${title}” under only some of these names: ${list('en')}. If this is one student, enter them again.`,
+      fr: `Vous avez saisi des points pour « ${title} » sous une partie seulement de ces noms : ${list('fr')}. S’il s’agit d’un seul étudiant, saisissez-les de nouveau.`,
+    },
     lookalike: {
-      en: `You entered points for “${title}” in a row that may be this student’s: ${list('en')}. Enter the points here too, or choose the identifier.`,
-      fr: `Vous avez saisi des points pour « ${title} » dans une ligne qui est peut-être celle de cet étudiant : ${list('fr')}. Saisissez aussi les points ici, ou choisissez l’identifiant.`,
+      en: `You entered points for “${title}” in a row that may be this student’s: ${list('en')}. Enter the points here too.`,
+      fr: `Vous avez saisi des points pour « ${title} » dans une ligne qui est peut-être celle de cet étudiant : ${list('fr')}. Saisissez aussi les points ici.`,
     },
   }
   return texts[cause]
@@ -169,6 +173,14 @@ export function otherAttempt(rows: readonly number[]): LocalizedText {
   return {
     en: `This student has answers with different marks: see ${en}. Decide which one counts.`,
     fr: `Cet étudiant a rendu des réponses dont les notes diffèrent (voir ${fr}). À vous de choisir celle qui compte.`,
+  }
+}
+
+export function namesDiffer(rows: readonly number[]): LocalizedText {
+  const { en, fr } = listRows(rows)
+  return {
+    en: `A mark is empty unless each of the names has earned it: see ${en}.`,
+    fr: `Une note reste vide si elle n’a pas été obtenue sous chacun des noms (voir ${fr}).`,
   }
 }
 

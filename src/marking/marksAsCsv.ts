@@ -1,15 +1,15 @@
 import { BYTE_ORDER_MARK, formatCsvLine } from '../runs/files/csvLine.ts'
 import type { Language } from '../text/localizedText.ts'
 import type { Adjustments } from './adjustment.ts'
-import { describeDoubts } from './doubts.ts'
 import { changedAfterMarking, describeConflict } from './doubtTexts.ts'
 import { explainGrade } from './explainGrade.ts'
 import type { Marks } from './marks.ts'
 import { countedMarkOf, isMissing } from './missing.ts'
 import { EXPLANATION, type Points, toHundredths, totalPoints } from './points.ts'
 import { keyOfName } from './reading/names.ts'
+import { describeOpenDoubts, describeOtherRows } from './remarks.ts'
 import { type Score, scoreOf } from './score.ts'
-import { describeOtherRows, isFirstRow, rowsOf, type Student } from './student.ts'
+import { fullNameOf, isFirstRow, type Student } from './student.ts'
 import { adjustmentOf } from './studentAdjustment.ts'
 import { CSV_STATUSES, HEADINGS, noAttemptAt, pointsOutOf } from './texts.ts'
 
@@ -42,7 +42,7 @@ export function marksAsCsv(
   const body = students.map((student) => {
     const { row, name, id, otherIds, explanation, solved, links, submissionStatus } = student
     const adjustment = adjustments && adjustmentOf(student, adjustments)
-    const score = points && scoreOf(student, points, missingAsZero, adjustment)
+    const score = points ? scoreOf(student, points, missingAsZero, adjustment) : null
     const marks = challenges.map((item) => finalMarkOf(student, item, score, missingAsZero))
     const missing = challenges.filter((item, index) => marks[index] === null && isMissing(student, item))
     const conflicts = Object.entries(adjustment?.conflicts ?? {}).map(([id, conflict]) =>
@@ -60,7 +60,7 @@ export function marksAsCsv(
       // number or a date.
       identical.flatMap(({ rows }, index) => (rows.includes(row) ? [`#${index + 1}`] : [])).join(' '),
       toOneLine([
-        ...describeOtherRows(student).map((remark) => remark[language]),
+        ...describeOtherRows(student, challenges, score).map((remark) => remark[language]),
         ...links.flatMap(({ file, why, attempt, grade }) => [
           ...(file && why ? [`[${file}]`] : []),
           ...[why, why && attempt, ...explainGrade(grade)].flatMap((text) => text?.[language] ?? []),
@@ -73,9 +73,11 @@ export function marksAsCsv(
       ...(score ? [round(score.earned)] : []),
       submissionStatus,
       toOneLine(
-        [...describeDoubts(student, challenges), ...conflicts, ...(score?.isOutdated ? [changedAfterMarking] : [])].map(
-          (why) => why[language],
-        ),
+        [
+          ...describeOpenDoubts(student, challenges, score),
+          ...conflicts,
+          ...(score?.isOutdated ? [changedAfterMarking] : []),
+        ].map((why) => why[language]),
       ),
       ...(adjustments ? [round(explanationPoints), score?.comment ?? ''] : []),
     ]
@@ -102,7 +104,7 @@ export function namesAndMarksAsCsv(
 /** Namesakes are told apart by their identifiers if these differ, and otherwise by their rows. */
 function listDistinctNames(people: readonly Student[], language: Language): string[] {
   const named = people.map((student) => {
-    const name = longestNameOf(student)
+    const name = fullNameOf(student)
     return { student, name, key: keyOfName(name) }
   })
   return named.map(({ student, name, key }) => {
@@ -119,17 +121,11 @@ function isSameId(first: string, second: string): boolean {
   return first.toLowerCase() === second.toLowerCase()
 }
 
-/** A row without a name has its identifier instead, which is only used if no row has one. */
-function longestNameOf(student: Student): string {
-  const names = rowsOf(student).flatMap(({ name, id }) => (name === id ? [] : [name]))
-  return names.toSorted((a, b) => b.length - a.length)[0] || student.name
-}
-
 function toCsv(rows: readonly (readonly (string | number | null)[])[], language: Language): string {
   return BYTE_ORDER_MARK + rows.map((fields) => formatCsvLine(fields, language)).join('')
 }
 
-function finalMarkOf(student: Student, item: string, score: Score | undefined, missingAsZero: boolean): number | null {
+function finalMarkOf(student: Student, item: string, score: Score | null, missingAsZero: boolean): number | null {
   const part = score?.parts.find(({ id }) => id === item)
   if (part?.earned === null) return null
   return part?.isAdjusted && part.maximum > 0 ? part.earned / part.maximum : countedMarkOf(student, item, missingAsZero)

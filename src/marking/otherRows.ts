@@ -2,13 +2,14 @@
 // challenge.
 //
 // Invariant: an item has the same mark in all the rows of a person, and no row ever gains a mark from another person's.
-// The mark is empty if the person's attempts disagree, or if a lookalike has attempted it and has another one.
+// The mark is empty if the person's attempts disagree, if they have several names and one has not earned it, or if a
+// lookalike has attempted it and has another one.
 import { trustedMarkOf } from './doubts.ts'
 import * as texts from './doubtTexts.ts'
 import { itemsOf } from './linkResult.ts'
-import { isLookalike, type Person } from './people.ts'
+import { isLookalike, type Person, splitByName } from './people.ts'
 import type { Doubt } from './reading/submission.ts'
-import { hasAttempt, type Student } from './student.ts'
+import { hasAttempt, type JoinedRows, type Student } from './student.ts'
 
 /** A person's mark for one item or, if it is null, the rows that the teacher should read and why. */
 type Verdict =
@@ -21,41 +22,52 @@ export function reconcile(
   students: readonly Student[],
   assigned: readonly string[] | null,
 ): readonly Student[] {
-  if (students.length === 1) {
-    const isUnidentified = people[0]?.[0]?.identifiers[0] === ''
-    return students.map((row) => (row.chosenIds && isUnidentified ? { ...row, lacksIdentifier: true } : row))
-  }
   const items = assigned ?? [...new Set(students.flatMap(({ links }) => links.flatMap(itemsOf)))]
   const studentsByRow = new Map(students.map((student) => [student.row, student]))
+  const rowsOf = (person: Person) => person.flatMap(({ row }) => studentsByRow.get(row) ?? [])
   const judged = people.map((person) => {
-    const rows = person.flatMap(({ row }) => studentsByRow.get(row) ?? [])
-    const verdicts = items.map((item): [string, Verdict] => [item, judgeRows(rows, item)])
-    const attempted = verdicts.filter(([item]) => rows.some((row) => hasAttempt(row, item)))
-    return { person, rows, verdicts, attemptedMarks: new Map(attempted.map(([item, { mark }]) => [item, mark])) }
+    const joined = { rows: rowsOf(person), rowsByName: splitByName(person).map(rowsOf) }
+    const verdicts = items.map((item): [string, Verdict] => [item, judgePerson(joined, item)])
+    const attempted = verdicts.filter(([item]) => joined.rows.some((row) => hasAttempt(row, item)))
+    return { person, joined, verdicts, attemptedMarks: new Map(attempted.map(([item, { mark }]) => [item, mark])) }
   })
   const candidates = judged
-    .flatMap(({ person, rows, verdicts, attemptedMarks }) =>
+    .flatMap(({ person, joined, verdicts, attemptedMarks }) =>
       person.flatMap((identity) => {
         const row = studentsByRow.get(identity.row)
-        return row ? [{ person, identity, attemptedMarks, student: applyVerdicts(row, rows, verdicts) }] : []
+        return row ? [{ person, identity, attemptedMarks, student: applyVerdicts(row, joined, verdicts) }] : []
       }),
     )
     .sort((a, b) => a.identity.row - b.identity.row)
-  return judged.flatMap(({ person, rows, verdicts }) => {
+  return judged.flatMap(({ person, joined, verdicts }) => {
     const lookalikes = candidates.filter((other) => other.person !== person && isLookalike(person, other.identity))
     const compared = verdicts.map(([item, verdict]): [string, Verdict] => {
       const differing = lookalikes.filter((other) => (other.attemptedMarks.get(item) ?? verdict.mark) !== verdict.mark)
       if (verdict.mark === null || differing.length === 0) return [item, verdict]
       return [item, { mark: null, rows: differing.map(({ student }) => student), explain: texts.lookalikeDiffers }]
     })
-    const remark = lookalikes.length > 0 && { lookalikes: lookalikes.map(({ student }) => student) }
-    return rows.map((student) => ({ ...applyVerdicts(student, rows, compared), ...remark }))
+    const remarks: Partial<Student> = {
+      ...(lookalikes.length > 0 && { lookalikes: lookalikes.map(({ student }) => student) }),
+      ...(person.some(({ isChosen, chosen }) => isChosen && !chosen) && { lacksIdentifier: true }),
+    }
+    return joined.rows.map((student) => ({ ...applyVerdicts(student, joined, compared), ...remarks }))
   })
+}
+
+/** Several names may be several students, so none of them gets a mark that only another has earned. */
+function judgePerson({ rows, rowsByName }: JoinedRows, item: string): Verdict {
+  const verdict = judgeRows(rows, item)
+  if (rowsByName.length < 2 || !rows.some((row) => hasAttempt(row, item))) return verdict
+  const hasEarned = (own: readonly Student[]) =>
+    own.some((row) => hasAttempt(row, item)) && judgeRows(own, item).mark === verdict.mark
+  return verdict.mark !== null && rowsByName.every(hasEarned)
+    ? verdict
+    : { mark: null, rows, explain: texts.namesDiffer }
 }
 
 /** An item has the mark of its attempts in a person's rows, if they agree. */
 function judgeRows(rows: readonly Student[], item: string): Verdict {
-  const markIn = (row: Student) => trustedMarkOf({ ...row, sameStudent: { rows, marks: {} } }, item)
+  const markIn = (row: Student) => trustedMarkOf({ ...row, sameStudent: { rows, rowsByName: [], marks: {} } }, item)
   const attempts = rows.filter((row) => hasAttempt(row, item))
   const [mark = 0, ...otherMarks] = new Set(attempts.flatMap((row) => markIn(row) ?? []))
   if (otherMarks.length > 0) return { mark: null, rows: attempts, explain: texts.otherAttempt }
@@ -64,7 +76,7 @@ function judgeRows(rows: readonly Student[], item: string): Verdict {
   return unsure.length > 0 ? { mark: null, rows: unsure, explain: texts.otherRowDoubtful } : { mark }
 }
 
-function applyVerdicts(student: Student, rows: readonly Student[], verdicts: readonly [string, Verdict][]): Student {
+function applyVerdicts(student: Student, joined: JoinedRows, verdicts: readonly [string, Verdict][]): Student {
   const doubts = verdicts.flatMap(([item, verdict]): Doubt[] => {
     if (verdict.mark !== null) return []
     // If this is the only row to read, it already has its own reason.
@@ -75,6 +87,6 @@ function applyVerdicts(student: Student, rows: readonly Student[], verdicts: rea
   return {
     ...student,
     doubts: [...student.doubts, ...doubts],
-    ...(rows.length > 1 && { sameStudent: { rows, marks } }),
+    ...(joined.rows.length > 1 && { sameStudent: { ...joined, marks } }),
   }
 }

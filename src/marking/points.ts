@@ -10,7 +10,7 @@ export const DEFAULT_POINTS = 1
 
 /** Parses a number that is not negative, with a decimal point or comma. Returns null for anything else. */
 export function parsePoints(text: string): number | null {
-  return /^\d{1,6}(?:[.,]\d*)?$/.test(text.trim()) ? Number(text.replace(',', '.')) : null
+  return /^(?:\d{1,6}(?:[.,]\d*)?|[.,]\d+)$/.test(text.trim()) ? Number(text.replace(',', '.')) : null
 }
 
 export function totalPoints(points: Points): number {

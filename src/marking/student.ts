@@ -1,18 +1,24 @@
 // One marked row of a class.
 import { isAttempt, itemsOf, type LinkResult } from './linkResult.ts'
 import type { Submission } from './reading/submission.ts'
-import { type Advice, mayBeSameStudent, noUsableIdentifier, sameStudentIn } from './texts.ts'
 
 export interface Student extends Omit<Submission, 'links' | 'hashes' | 'hasAddress' | 'identifiers'> {
   readonly solved: readonly string[]
   /** The result for each link. Never empty, because a student without a link gets a placeholder result that says so. */
   readonly links: readonly LinkResult[]
-  /** Set if the student has several rows: all of them, each as it is on its own, and the marks that count in each. */
-  readonly sameStudent?: { readonly rows: readonly Student[]; readonly marks: Readonly<Record<string, number>> }
+  /** Set if the student has several rows. `marks` are those that count in each. */
+  readonly sameStudent?: JoinedRows & { readonly marks: Readonly<Record<string, number>> }
   /** Set if other rows may be this student's, but were not joined. */
   readonly lookalikes?: readonly Student[]
   /** Set if the identifier that the teacher chose can join this row to no other. */
   readonly lacksIdentifier?: true
+}
+
+/** All the rows of one student, each as it is on its own. */
+export interface JoinedRows {
+  readonly rows: readonly Student[]
+  /** Those that have a name. Only a chosen identifier can join more than one name. */
+  readonly rowsByName: readonly (readonly Student[])[]
 }
 
 /** Returns a student's mark from 0 to 1. A challenge is solved or not, and an exercise earns the mark of the best program. */
@@ -42,13 +48,15 @@ export function personOf({ row, name, id, chosenIds, sameStudent }: Student): st
   return sameStudent?.rows[0]?.row ?? ((!chosenIds && name + id) || row)
 }
 
-/** Returns the remarks on the other rows that are, or may be, this student's. */
-export function describeOtherRows({ sameStudent, lookalikes, lacksIdentifier }: Student): Advice[] {
-  return [
-    ...(sameStudent ? [sameStudentIn(sameStudent.rows)] : []),
-    ...(lookalikes ? [mayBeSameStudent(lookalikes)] : []),
-    ...(lacksIdentifier ? [noUsableIdentifier] : []),
-  ]
+/** Returns each name under which a student's rows were joined, in its longest spelling. */
+export function listNames({ sameStudent }: Student): string[] {
+  const longestIn = (rows: readonly Student[]) => rows.reduce((a, b) => (b.name.length > a.name.length ? b : a)).name
+  return sameStudent?.rowsByName.map(longestIn) ?? []
+}
+
+/** Names a student in a list that has one line for each. A row without a name has its identifier instead, or ''. */
+export function fullNameOf(student: Student): string {
+  return listNames(student).join(' / ') || student.name
 }
 
 /** The file in which Moodle's archive keeps what the student typed. */

@@ -1,9 +1,10 @@
 // Tests what a teacher's entry in one row does to the other rows that are, or may be, that student's.
-import { csvFormatRows } from 'd3-dsv'
+import { csvFormatRows, csvParse } from 'd3-dsv'
 import { expect, test } from 'vitest'
 import { toInputFile } from '../../tests/tools/workbook.ts'
 import { type Adjustments, clearEntries, confirmOutdated, type Entries, enter } from './adjustment.ts'
 import { markClass } from './marks.ts'
+import { marksAsCsv } from './marksAsCsv.ts'
 import { EXPLANATION } from './points.ts'
 import { readClass, toClassSource } from './reading/classSource.ts'
 import { scoreOf } from './score.ts'
@@ -18,9 +19,14 @@ const FAILED = `${START}&do=cut+n1--n2+from+1s&end`
 const POINTS = new Map([[ITEM, 4]])
 const BY_NAME = ['Name']
 
-/** Marks a form in which every row is named Eve. */
-async function markRows(links: readonly string[], ids: readonly string[] = []): Promise<readonly Student[]> {
-  const file = toInputFile('class.csv', csvFormatRows([['Name', 'Link'], ...links.map((link) => ['Eve', link])]))
+/** Marks a form in which every row has the same card and, by default, is named Eve. */
+async function markRows(
+  links: readonly string[],
+  ids: readonly string[] = [],
+  names: readonly string[] = [],
+): Promise<readonly Student[]> {
+  const rows = links.map((link, index) => [names[index] ?? 'Eve', '7', link])
+  const file = toInputFile('class.csv', csvFormatRows([['Name', 'Card', 'Link'], ...rows]))
   const { submissions } = await readClass(await toClassSource([file]), { ids })
   const { students } = await markClass(submissions, {
     assigned: [ITEM],
@@ -90,4 +96,33 @@ test('a new answer in one row outdates the student’s entry, which is then kept
   expect(totalsOf(rows, adjustments)).toEqual([null, null])
   expect(totalsOf(rows, changeAdjustment(eve, adjustments, confirmOutdated))).toEqual([1, 1])
   expect(totalsOf(rows, cleared)).toEqual([0, 0])
+})
+
+test('points that were entered for one name do not pass to another that is joined to it later', async () => {
+  const names = ['Eve', 'Bob']
+  const adjustments = adjust((await markRows([SOLVED, SOLVED], [], names))[0], give('3'))
+  const rows = await markRows([SOLVED, SOLVED], ['Card'], names)
+  expect(totalsOf(rows, adjustments)).toEqual([null, null])
+  expect(totalsOf(rows, adjust(rows[1], give('2'), adjustments))).toEqual([2, 2])
+  expect(totalsOf(await markRows([SOLVED, SOLVED], ['Card', 'Name'], names), adjustments)).toEqual([3, 4])
+})
+
+test.each([
+  ['joined rows that disagree', BY_NAME, ['Eve', 'Eve']],
+  ['two names with one identifier', ['Card'], ['Eve', 'Bob']],
+  ['rows that may be one student’s', [], ['Eve', 'Eve']],
+])('%s ask for a decision until valid points are entered', async (_, ids, names) => {
+  const students = await markRows([SOLVED, FAILED], ids, names)
+  const asksAfter = (typed: string) => {
+    const decisions = { points: POINTS, missingAsZero: false, adjustments: adjust(students[0], give(typed)) }
+    const csv = marksAsCsv({ engine: '', challenges: [ITEM], students, identical: [] }, 'en', decisions)
+    const [row = {}] = csvParse(csv.slice(1))
+    return /decide|enter the points|a mark is/i.test(Object.values(row).join(' '))
+  }
+  expect(['', 'x', '5', '3', '0'].map(asksAfter)).toEqual([true, true, true, false, false])
+})
+
+test.each(['.5', ',5', ' 0.5 '])('“%s” is half a point', async (typed) => {
+  const rows = await markRows([SOLVED])
+  expect(totalsOf(rows, adjust(rows[0], give(typed)))).toEqual([0.5])
 })

@@ -298,21 +298,45 @@ export function sameStudentIn(rows: readonly { readonly row: number }[]): Locali
   }
 }
 
-const MAX_LOOKALIKES_LISTED = 5
-
-export function mayBeSameStudent(rows: readonly { readonly row: number }[]): Advice {
-  const firstRows = rows.slice(0, MAX_LOOKALIKES_LISTED + 1).map(({ row }) => row)
-  const { en, fr } = listRows(firstRows, MAX_LOOKALIKES_LISTED)
+export function severalNamesIn(rows: readonly { readonly row: number }[], names: readonly string[]): LocalizedText {
+  const { en, fr } = listRows(rows.map(({ row }) => row))
   return {
-    en: `The same name or identifier appears elsewhere (${en}). If they are different students, enter each one’s points where a mark is empty. If they are one student, choose the identifier.`,
-    fr: `Le même nom ou identifiant figure ailleurs (${fr}). S’il s’agit d’étudiants différents, saisissez les points de chacun là où la note est vide. S’il s’agit du même étudiant, choisissez l’identifiant.`,
-    choice: 'id',
+    en: `The same identifier appears under different names (${listFirst(names)}) in ${en}, which are marked together.`,
+    fr: `Le même identifiant figure sous des noms différents (${listFirst(names)}) aux ${fr}, qui sont notées ensemble.`,
   }
 }
 
+export const addNameToIdentifier: Advice = {
+  en: 'If this is one student, enter the points where a mark is empty. Otherwise, choose the name as an identifier too.',
+  fr: 'S’il s’agit d’un seul étudiant, saisissez les points là où la note est vide. Sinon, choisissez aussi le nom comme identifiant.',
+  choice: 'id',
+}
+
+const MAX_LOOKALIKES_LISTED = 5
+
+export function mayBeSameStudent(rows: readonly { readonly row: number }[]): LocalizedText {
+  const firstRows = rows.slice(0, MAX_LOOKALIKES_LISTED + 1).map(({ row }) => row)
+  const { en, fr } = listRows(firstRows, MAX_LOOKALIKES_LISTED)
+  return {
+    en: `The same name or identifier appears elsewhere (${en}).`,
+    fr: `Le même nom ou identifiant figure ailleurs (${fr}).`,
+  }
+}
+
+export const chooseIdentifier: Advice = {
+  en: 'Enter the points where a mark is empty or, to say whether they are one student, choose the identifier.',
+  fr: 'Saisissez les points là où la note est vide ou, pour indiquer s’il s’agit du même étudiant, choisissez l’identifiant.',
+  choice: 'id',
+}
+
+export const correctFile: LocalizedText = {
+  en: 'Enter the points where a mark is empty or, if they are one student, correct your file.',
+  fr: 'Saisissez les points là où la note est vide ou, s’il s’agit du même étudiant, corrigez votre fichier.',
+}
+
 export const noUsableIdentifier: LocalizedText = {
-  en: 'This row’s identifier is blank, rounded or shared by several students, so no other row is joined to it. If this student has another row, correct your file.',
-  fr: 'L’identifiant de cette ligne est vide, arrondi ou commun à plusieurs étudiants : aucune autre ligne ne lui est réunie. Si cet étudiant en a une autre, corrigez votre fichier.',
+  en: 'This row’s identifier is blank, rounded or shared by several students, so no other row is joined to it.',
+  fr: 'L’identifiant de cette ligne est vide, arrondi ou commun à plusieurs étudiants : aucune autre ligne ne lui est réunie.',
 }
 
 export const listHasOnlyNames: Advice = {

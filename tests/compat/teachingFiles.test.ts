@@ -175,6 +175,8 @@ test('a marking of 2.0.0 keeps its identifier and every entry', async () => {
     [0.5, ''],
     [0.25, 'Try a partition.'],
   ])
+  // 2.0.0 gave a point to a second row of that student, and to two names with one number, of which one had no answer.
+  expect(rows.slice(5).map(({ earned }) => earned)).toEqual([null, null, null])
 })
 
 test.each([

@@ -21,8 +21,10 @@ import { FORMATS } from './classFiles.ts'
 import {
   type Class,
   knownMarks,
+  type Row,
   tidyClass,
   withHiddenAnswers,
+  withMistakenIdentifiers,
   withMuddledIdentities,
   withOneIdentifier,
   withSeveralRows,
@@ -128,7 +130,7 @@ describe.each(['a form’s table', 'a form’s workbook'] as const)('with a chos
     isBeforeChoice: fc.boolean(),
   })
 
-  test('each student gets the marks of their own attempts', async () => {
+  test('each student gets the marks of their own attempts, unless another column suggests a classmate', async () => {
     const property = fc.property(identifiedClass, async ({ items, rows, identifier }) => {
       const drawn = { items, rows: rows.map((row) => ({ ...row, remark: '' })) }
       const expected = rows.map(({ student }) =>
@@ -139,7 +141,16 @@ describe.each(['a form’s table', 'a form’s workbook'] as const)('with a chos
         }),
       )
       const students = await markRows(drawn, format, [identifier])
-      expect(students.map((student) => items.map(({ id }) => countedMarkOf(student, id, true)))).toEqual(expected)
+      const marks = students.map((student) => items.map(({ id }) => countedMarkOf(student, id, true)))
+      const isShared = (row: Row, column: 'email' | 'number') =>
+        row[column] !== '' && rows.some((other) => other.student !== row.student && other[column] === row[column])
+      const doubted = rows.filter((row) => isShared(row, 'email') || isShared(row, 'number'))
+      const mayBeEmpty = (index: number) => doubted.some(({ student }) => student === rows[index]?.student)
+      expect(marks).toEqual(
+        expected.map((own, row) =>
+          own.map((mark, item) => (mayBeEmpty(row) && marks[row]?.[item] === null ? null : mark)),
+        ),
+      )
     })
     await fc.assert(property, runs)
   })
@@ -166,3 +177,65 @@ describe.each(['a form’s table', 'a form’s workbook'] as const)('with a chos
     await fc.assert(property, runs)
   })
 })
+
+describe.each([[[]], [['Name']], [['Email']], [['Student number']], [['Student number', 'Name']]])(
+  'with mistaken identifiers, and the choice %j',
+  (ids: string[]) => {
+    const mistakenClass = tidyClass.chain(withSeveralRows).chain(withMistakenIdentifiers)
+    const markForm = (drawn: Class) => markRows(drawn, 'a form’s table', ids)
+    const marksOf = (students: readonly Student[], { items }: Class, missingAsZero: boolean) =>
+      students.map((student) => items.map(({ id }) => countedMarkOf(student, id, missingAsZero)))
+    const sortWords = (name: string) => name.toLowerCase().split(' ').sort().join(' ')
+
+    test('no name vanishes, or gets a mark that only another name earned', async () => {
+      const property = fc.property(mistakenClass, async (drawn) => {
+        const students = await markForm(drawn)
+        const points = new Map(drawn.items.map(({ id }) => [id, 1]))
+        const [, ...lines] = csvParseRows(namesAndMarksAsCsv(students, 'en', { points, missingAsZero: true }))
+        const listed = lines.flatMap(([names = '']) => names.replace(/ \(.*\)$/, '').split(' / ')).map(sortWords)
+        expect(new Set(listed)).toEqual(new Set(drawn.rows.map(({ name }) => sortWords(name))))
+
+        const [byDefault, withTick] = [marksOf(students, drawn, false), marksOf(students, drawn, true)]
+        for (const [index, { name }] of drawn.rows.entries()) {
+          const sameName = drawn.rows.filter((row) => sortWords(row.name) === sortWords(name))
+          for (const item of drawn.items.keys()) {
+            const earned = sameName.flatMap(({ entries }) => entries[item]?.answer?.mark ?? [])
+            expect([null, ...earned]).toContain(byDefault[index]?.[item])
+            expect([null, 0, ...earned]).toContain(withTick[index]?.[item])
+          }
+        }
+      })
+      await fc.assert(property, runs)
+    })
+
+    test('a student has two different marks only if two numbers, or two chosen values, tell their rows apart', async () => {
+      const column = ids.includes('Email') ? 'email' : 'number'
+      const identifies = (value: string) => !['', '2.03E+07'].includes(value)
+      const areToldApart = (a: Row, b: Row) =>
+        String(ids) !== 'Name' && a[column] !== b[column] && identifies(a[column]) && identifies(b[column])
+      const property = fc.property(mistakenClass, async (drawn) => {
+        const marks = marksOf(await markForm(drawn), drawn, true)
+        const rows = drawn.rows.map((row, index) => ({ ...row, marks: marks[index] ?? [] }))
+        for (const student of new Set(rows.map((row) => row.student))) {
+          const own = rows.filter((row) => row.student === student)
+          if (own.some((a) => own.some((b) => areToldApart(a, b)))) continue
+          for (const item of drawn.items.keys())
+            expect(new Set(own.flatMap((row) => row.marks[item] ?? [])).size).toBeLessThan(2)
+        }
+      })
+      await fc.assert(property, runs)
+    })
+
+    test('shuffling the rows changes nobody’s mark', async () => {
+      const shuffled = mistakenClass.chain((drawn) =>
+        fc.tuple(fc.constant(drawn), fc.shuffledSubarray([...drawn.rows], { minLength: drawn.rows.length })),
+      )
+      const property = fc.property(shuffled, async ([drawn, rows]) => {
+        const marks = marksOf(await markForm(drawn), drawn, true)
+        const reordered = rows.map((row) => marks[drawn.rows.indexOf(row)])
+        expect(marksOf(await markForm({ ...drawn, rows }), drawn, true)).toEqual(reordered)
+      })
+      await fc.assert(property, runs)
+    })
+  },
+)

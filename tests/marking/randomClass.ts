@@ -168,6 +168,43 @@ export function withMuddledIdentities({ items, rows }: Class): fc.Arbitrary<Clas
   return fc.tuple(...rows.map(muddle)).map((muddled) => ({ items, rows: muddled }))
 }
 
+/**
+ * Has some students send the form again, and share their name with a classmate. Any address or number may then be mistyped,
+ * blank, a classmate's or a placeholder, and an address may be a second one. Each row keeps its student's name.
+ */
+export function withMistakenIdentifiers(drawn: Class): fc.Arbitrary<Class> {
+  const mistake = (row: Row) => {
+    const either = (own: string, others: readonly string[]) => fc.oneof(fc.constant(own), fc.constantFrom(...others))
+    const classmates = drawn.rows.slice(0, 3)
+    const emails = [row.email.replace('example', 'exmaple'), `home${row.student}@example.org`, '', 'none']
+    const numbers = [row.number.replace('27', '72'), '2.03E+07', '', 'none']
+    return fc
+      .record({
+        email: either(row.email, [...emails, ...classmates.map(({ email }) => email)]),
+        number: either(row.number, [...numbers, ...classmates.map(({ number }) => number)]),
+      })
+      .map((identity) => ({ ...row, ...identity, remark: '' }))
+  }
+  const namesake = fc.constantFrom(...drawn.rows.map(({ student }) => student))
+  return fc
+    .tuple(withRowsSentAgain(drawn), namesake)
+    .map(([rows, student]) =>
+      rows.map((row) => (row.student === student ? { ...row, name: drawn.rows[0]?.name ?? '' } : row)),
+    )
+    .chain((rows) => fc.tuple(...rows.map(mistake)))
+    .map((rows) => ({ items: drawn.items, rows }))
+}
+
+/** Has up to two rows sent again with other answers, and shuffles them all. */
+function withRowsSentAgain({ items, rows }: Class): fc.Arbitrary<Row[]> {
+  const sentAgain = (row: Row) =>
+    fc.tuple(...items.map(entryFor)).map((entries) => ({ ...row, name: row.name.toLowerCase(), entries }))
+  return fc
+    .subarray([...rows], { maxLength: 2 })
+    .chain((again) => fc.tuple(...again.map(sentAgain)))
+    .chain((again) => fc.shuffledSubarray([...rows, ...again], { minLength: rows.length + again.length }))
+}
+
 /** A class whose rows, in any order, only one column can tell apart. */
 export interface IdentifiedClass extends Class {
   /** The heading of that column. */
@@ -181,31 +218,25 @@ export function withOneIdentifier(drawn: Class): fc.Arbitrary<IdentifiedClass> {
     Email: ({ email }, isRespelt) => ({ email: isRespelt ? ` ${email.toUpperCase()}` : email }),
     'Student number': ({ number }, isRespelt) => ({ number: isRespelt ? number.replace('0', '0 ') : number }),
   }
-  const sentAgain = (row: Row) =>
-    fc.tuple(...drawn.items.map(entryFor)).map((entries) => ({ ...row, name: row.name.toLowerCase(), entries }))
-  return fc
-    .subarray([...drawn.rows], { maxLength: 2 })
-    .chain((again) => fc.tuple(...again.map(sentAgain)))
-    .map((again) => [...drawn.rows, ...again])
-    .chain((rows) => fc.shuffledSubarray(rows, { minLength: rows.length }))
-    .chain((rows) =>
-      fc
-        .tuple(
-          withMuddledIdentities({ ...drawn, rows }),
-          fc.constantFrom(...Object.entries(identifiers)),
-          fc.tuple(...rows.map(() => fc.boolean())),
-        )
-        .map(([muddled, [identifier, keep], areRespelt]) => ({
-          ...drawn,
-          identifier,
-          rows: rows.map((row, index) => {
-            const { name = '', ...others } = muddled.rows[index] ?? {}
-            // A nickname stays close to the name, since a value that three unrelated names share identifies nobody.
-            const nickname = name === row.name ? name : (row.name.split(' ')[0] ?? '')
-            return { ...row, ...others, name: nickname, ...keep(row, areRespelt[index] === true) }
-          }),
-        })),
-    )
+  return withRowsSentAgain(drawn).chain((rows) =>
+    fc
+      .tuple(
+        withMuddledIdentities({ ...drawn, rows }),
+        fc.constantFrom(...Object.entries(identifiers)),
+        fc.tuple(...rows.map(() => fc.boolean())),
+      )
+      .map(([muddled, [identifier, keep], areRespelt]) => ({
+        ...drawn,
+        identifier,
+        rows: rows.map((row, index) => {
+          const { name = '', ...others } = muddled.rows[index] ?? {}
+          // The nickname is the first name, since unrelated names with one identifier leave their marks to the teacher.
+          const [firstName = ''] = drawn.rows.find(({ student }) => student === row.student)?.name.split(' ') ?? []
+          const nickname = name === row.name ? name : firstName
+          return { ...row, ...others, name: nickname, ...keep(row, areRespelt[index] === true) }
+        }),
+      })),
+  )
 }
 
 /** Hides about half of the answers. */

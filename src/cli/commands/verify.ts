@@ -15,8 +15,9 @@ import type { ClassFile } from '../../marking/reading/classFile.ts'
 import { readClass, toClassSource } from '../../marking/reading/classSource.ts'
 import type { Columns } from '../../marking/reading/columns.ts'
 import { findWorksheet, type Worksheet } from '../../marking/reading/worksheet.ts'
+import { describeOtherRows } from '../../marking/remarks.ts'
 import { scoreOf } from '../../marking/score.ts'
-import { describeOtherRows, type Student } from '../../marking/student.ts'
+import type { Student } from '../../marking/student.ts'
 import { asWarning, noFeedbackColumn, noPoints, notAWorksheet } from '../../marking/texts.ts'
 import { challengesAndTasks } from '../../pattern-api/challenge.ts'
 import { unknownPattern } from '../../patterns/loadPattern.ts'
@@ -182,7 +183,7 @@ function reportStudent(
     ...fields,
     links: student.links.map(({ source, ...link }) => link),
     doubts: describeDoubts(student, items).map(texts.withOption),
-    remarks: describeOtherRows(student).map(texts.withOption),
+    remarks: describeOtherRows(student, items, null).map(texts.withOption),
     marks: Object.fromEntries(items.map((item) => [item, countedMarkOf(student, item, missingAsZero)])),
     missing: assigned.filter((item) => isMissing(student, item)),
   }

@@ -12,12 +12,11 @@ const LINKS: Readonly<Record<string, string>> = {
 }
 const COMMAND = 'verify in --challenge leader-election/two-leaders --missing-as-zero'
 
+const table = (headings: string, ...rows: readonly string[]) =>
+  csvFormatRows([headings, ...rows].map((row) => row.split(';').map((cell) => LINKS[cell] ?? cell)))
+
 /** “Card” and “Team” are no headings that Faultline takes for an identifier. */
-const form = (...rows: readonly string[]) =>
-  csvFormatRows([
-    ['Name', 'Card', 'Team', 'Link'],
-    ...rows.map((row) => row.split(';').map((cell) => LINKS[cell] ?? cell)),
-  ])
+const form = (...rows: readonly string[]) => table('Name;Card;Team;Link', ...rows)
 
 async function listTotals(file: string, options = ''): Promise<string[]> {
   const { written } = await runCommand(`${COMMAND} --marks m ${options}`.trim(), { in: file })
@@ -52,16 +51,16 @@ test('such rows say so in every output, even if their marks agree', async () => 
   const remark = 'The same name or identifier appears elsewhere (row 4).'
   const { out, written } = await runCommand(`${COMMAND} --csv c`, { in: NAMES_ONLY })
   const { students }: VerifyReport = JSON.parse((await runCommand(`${COMMAND} --json`, { in: NAMES_ONLY })).out)
-  expect(out).toMatch(/2 +Eve Adams +The same name .*\(row 4\)\..*enter each one’s points.*with “--id”\.\n/)
+  expect(out).toMatch(/2 +Eve Adams +The same name .*\(row 4\)\. Enter the points .*with “--id”\.\n/)
   expect(out).toContain('Mark rows 5, 6, 7 by hand')
   expect(csvParse(written.c?.slice(1) ?? '')[0]).toMatchObject({ Remarks: expect.stringContaining(remark) })
   expect(students[0]).toMatchObject({ doubts: [], remarks: [{ en: expect.stringContaining(remark) }] })
   expect(students.at(-1)?.remarks).toEqual([])
 })
 
-test('that remark names five rows at most, and none that an identifier tells apart', async () => {
-  const emails = ['a@x.test', 'b@x.test', '', '', '', '', '', '']
-  const file = csvFormatRows([['Name', 'Email', 'Link'], ...emails.map((email) => ['Ann', email, START])])
+test('that remark names five rows at most, and none that a student number tells apart', async () => {
+  const numbers = ['101', '102', '', '', '', '', '', '']
+  const file = csvFormatRows([['Name', 'Student number', 'Link'], ...numbers.map((number) => ['Ann', number, START])])
   expect((await runCommand(COMMAND, { in: file })).out).toMatch(/^ +2 +Ann +The same .*\(rows 4, 5, 6, 7, 8, …\)/m)
 })
 
@@ -79,12 +78,34 @@ test('with the name as the identifier, each student has one line, and the full t
 })
 
 test.each([
-  ['joins any names, under the longest', ['Dan;d@x.test;;solved', 'Daniel Smith;D@x.test;;'], ['Daniel Smith = 1']],
+  ['joins one name, in its longest spelling', ['D. Roy;d@x.test;;solved', 'Dan Roy;D@x.test;;'], ['Dan Roy = 1']],
+  [
+    'joins one name, however it is punctuated',
+    ['Al O’Neil;1;;solved', "Al O'Neil;1;;", 'Al ONeil;1;;'],
+    ['Al O’Neil = 1'],
+  ],
+  ['gives no name the mark of another', ['Ann Reed;1;;solved', 'Bob Hale;1;;'], ['Ann Reed / Bob Hale = ']],
+  ['gives no name the zero of another', ['Ann Reed;1;;', 'Bob Hale;1;;failed'], ['Ann Reed / Bob Hale = ']],
+  ['keeps a mark that each name has earned', ['Daniel Smith;1;;solved', 'Dan;1;;solved'], ['Daniel Smith / Dan = 1']],
+  ['asks one attempt of each name', ['Ann Reed;1;;solved', 'A. Reed;1;;', 'Bob;1;;solved'], ['Ann Reed / Bob = 1']],
+  ['counts as missing what no name attempted', ['Ann;1;;', 'Bob;1;;', 'Cy;2;;solved'], ['Ann / Bob = 0', 'Cy = 1']],
+  [
+    'gives two names nothing for an initial',
+    ['Ann Lee;1;;', 'A. Lee;1;;solved', 'Ali Lee;1;;'],
+    ['Ann Lee / A. Lee / Ali Lee = '],
+  ],
+  ['gives two names nothing for a row without one', ['Ann;1;;', ';1;;solved', 'Bob;1;;'], ['Ann / Bob = ']],
+  ['is compared by name if it is blank', ['Cy;c@x.test;;failed', 'Cy;;;solved'], ['Cy (Row 2) = ', 'Cy (Row 3) = ']],
+  [
+    'is compared by name if it is rounded',
+    ['Cy;2.02E+11;;', 'Cy;2.02E+11;;solved'],
+    ['Cy (Row 2) = ', 'Cy (Row 3) = 1'],
+  ],
   ['stands in for a missing name', [';k7;;solved', ';K7;;', ';;;failed'], ['k7 = 1', 'Row 4 = 0']],
-  ['ignores spaces in a number', ['Ann;20 27;;solved', 'Anne;2027;;'], ['Anne = 1']],
+  ['ignores spaces in a number', ['Ann;20 27;;solved', 'ANN;2027;;'], ['Ann = 1']],
   ['keeps the dots of an address', ['Ann;a.b@x.test;;solved', 'Bob;b.a@x.test;;'], ['Ann = 1', 'Bob = 0']],
   ['keeps the order of a number', ['Ann;20-27;;solved', 'Bob;27-20;;'], ['Ann = 1', 'Bob = 0']],
-  ['compares other values as names', ['Ann;Zoé O’Neil;;solved', "Anne;O'NEIL, Zoe;;"], ['Anne = 1']],
+  ['compares other values as names', ['Ann;Zoé O’Neil;;solved', "ANN;O'NEIL, Zoe;;"], ['Ann = 1']],
   ['takes no initial for a word', ['Ann;Ann Lee;;solved', 'Ali;A. Lee;;'], ['Ann = 1', 'Ali = 0']],
   ['compares no other rows', ['Ann;1;;solved', 'Ann;2;;failed'], ['Ann (Row 2) = 1', 'Ann (Row 3) = 0']],
   ['joins nobody if it is blank', ['Ann;;;solved', 'Bob;-;;', 'Cy;-;;'], ['Ann = 1', 'Bob = 0', 'Cy = 0']],
@@ -114,14 +135,58 @@ test('several columns must all match, even if the whole class shares one', async
   ])
 })
 
-test('a chosen identifier outranks an address that differs', async () => {
-  const file = csvFormatRows([
-    ['Name', 'Email', 'Link'],
-    ['Ann', 'a@x.test', LINKS.solved ?? ''],
-    ['Ann', 'b@x.test', ''],
-  ])
-  expect(await listTotals(file)).toEqual(['Ann (a@x.test) = 1', 'Ann (b@x.test) = 0'])
+test('one name at two addresses is compared, until the teacher chooses either column', async () => {
+  const file = table('Name;Email;Link', 'Ann;a@x.test;solved', 'Ann;b@x.test;')
+  expect(await listTotals(file)).toEqual(['Ann (a@x.test) = 1', 'Ann (b@x.test) = '])
   expect(await listTotals(file, '--id Name')).toEqual(['Ann = 1'])
+  expect(await listTotals(file, '--id Email')).toEqual(['Ann (a@x.test) = 1', 'Ann (b@x.test) = 0'])
+})
+
+test('a number under two names says what to do, and choosing the name too gives each their own mark', async () => {
+  const file = table('Name;Student number;Link', 'Ann Reed;101;solved', 'Bob Hale;101;failed', 'Cy;102;', 'Di;102;')
+  const { out } = await runCommand(`${COMMAND} --id B`, { in: file })
+  expect(out).toMatch(/3 +Bob Hale .*different names \(Ann Reed, Bob Hale\).*If this is one student, enter .*the name/)
+  expect(out).toMatch(/4 +Cy \/ Di +leader-election/)
+  expect(await listTotals(file, '--id B --id A')).toEqual(['Ann Reed = 1', 'Bob Hale = 0', 'Cy = 0', 'Di = 0'])
+})
+
+test.each([
+  ['a nickname with the same address', 'Name', ['Dan;d@x.test;;solved', 'Daniel Smith;d@x.test;;failed']],
+  ['a mistyped number with the same address', 'C', ['Dan;d@x.test;101;solved', 'Dan;d@x.test;110;failed']],
+  ['a second address with the same number', 'Email', ['Dan;d@x.test;101;solved', 'Dan;e@x.test;101;failed']],
+  ['an initial with the same number', 'C --id Name', ['Dan Roy;;101;solved', 'D. Roy;;101;failed']],
+  ['a nickname with the same number', 'C --id Name', ['Daniel Roy;;101;solved', 'Dan;;101;failed']],
+  ['a misspelling with the same number', 'C --id Name', ['Dan Roy;;101;solved', 'Dan Riy;;101;failed']],
+  ['a blank address with another number', 'Email', ['Dan;d@x.test;101;solved', 'Dan;;110;failed']],
+  ['a name without its apostrophe', 'Name', ['Al O’Neil;;;solved', 'ONeil Al;;;failed']],
+  ['a name without its space', 'Name', ['Al da Silva;;;solved', 'Al Dasilva;;;failed']],
+])('%s keeps its line and is compared, with --id %s', async (_, id, rows) => {
+  const file = table('Name;Email;Student number;Link', ...rows)
+  expect(await listTotals(file, `--id ${id}`)).toEqual(Array(2).fill(expect.stringMatching(/ = $/)))
+  expect((await runCommand(`${COMMAND} --id ${id}`, { in: file })).out).toMatch(/\(row 3\).*correct your file/)
+})
+
+test('a first and a last name that are swapped keep their lines, and are compared', async () => {
+  const file = table('First name;Last name;Link', 'Ann;Reed;solved', 'Reed;Ann;failed', 'Ann;Hale;failed')
+  expect(await listTotals(file, '--id A --id B')).toEqual([
+    'Ann Reed (Row 2) = ',
+    'Reed Ann (Row 3) = ',
+    'Ann Hale = 0',
+  ])
+})
+
+test.each([
+  ['Devanagari', 'राम', 'रमा', 2],
+  ['Thai', 'มานี', 'มานิ', 2],
+  ['Japanese', 'かず', 'かす', 2],
+  ['Latin', 'Nguyễn İpek', 'NGUYEN Ipek', 1],
+  ['Greek', 'Ελένη', 'ΕΛΕΝΗ', 1],
+  ['Cyrillic', 'Пётр', 'Петр', 1],
+  ['Arabic', 'مُحَمَّد', 'محمد', 1],
+  ['Hebrew', 'דָּוִד', 'דוד', 1],
+])('in %s, the names %s and %s make %i lines', async (_, first, second, count) => {
+  const totals = await listTotals(form(`${first};;;solved`, `${second};;;`), '--id Name')
+  expect(totals).toEqual([`${first} = 1`, `${second} = 0`].slice(0, count))
 })
 
 const LIST = `Ann Lee ${LINKS.solved}\nBob ${LINKS.failed}\nLee Ann ${START}&end`

@@ -1,6 +1,7 @@
 // Tests the marks that depend on more than one link: a student's other rows, and what the table cannot settle.
 import { csvFormatRows, csvParse } from 'd3-dsv'
 import { expect, test } from 'vitest'
+import { buildArchive } from '../../../tests/tools/workbook.ts'
 import { findLinks } from '../../runs/links/findLinks.ts'
 import { runCommand } from '../testing.ts'
 import type { VerifyReport } from './verify.ts'
@@ -12,7 +13,7 @@ const SECOND = `${SITE}?challenge=tenth-term&do=cut+n5--*+from+0s+to+3s&end`
 const TRUNCATED = FIRST.replace('challenge', 'engine=6&challenge').slice(0, -4)
 const ASSIGNMENT = '--challenge leader-election/two-leaders --challenge leader-election/tenth-term'
 
-async function verify(file: string, options = ''): Promise<VerifyReport['students']> {
+async function verify(file: string | Uint8Array, options = ''): Promise<VerifyReport['students']> {
   const { out } = await runCommand(`verify in ${ASSIGNMENT} --missing-as-zero --json ${options}`.trim(), { in: file })
   return (JSON.parse(out) as VerifyReport).students
 }
@@ -36,7 +37,9 @@ test.each([
   ['twice, and once empty', [`Ann; a@x.test; ${FIRST}`, `Ann; a@x.test; ${FIRST}`, 'Ann; a@x.test; '], '10 10 10'],
   ['with different marks', [`Ann; a@x.test; ${FIRST} ${SECOND}`, `Ann; a@x.test; ${FAILED}`], '?1 ?1'],
   ['with a truncated link', [`Ann; a@x.test; ${SECOND}`, `Ann; a@x.test; ${TRUNCATED}`], '?1 ?1'],
-  ['by namesakes', [`Ann; a@x.test; ${FIRST}`, `Ann; b@x.test; ${FAILED}`], '10 00'],
+  ['under one name from two addresses', [`Ann; a@x.test; ${FIRST}`, `Ann; b@x.test; ${FAILED}`], '?0 ?0'],
+  ['with and without an apostrophe', [`Al O’Neil; ; ${FIRST}`, `Al ONeil; ; ${FAILED}`], '?0 ?0'],
+  ['by two names that differ in their vowel marks', [`राम; a@x.test; ${FIRST}`, 'रमा; a@x.test; '], '10 ?0'],
   ['by namesakes without an identifier', [`Ann; ; ${FIRST} ${SECOND}`, `ANN; ; ${SECOND}`], '11 ?1'],
   [
     'with and without an identifier',
@@ -156,6 +159,20 @@ test('two of Moodle’s participants are two students, even with one name and on
     ['Participant 2', 'Ann Reed', 'family@x.test', '', SECOND, '-'],
   ])
   expect(printMarks(await verify(sheet, '--no-attachments'))).toBe('10 01')
+})
+
+test('two folders with one name are two students, but two rows of a quiz’s export are compared', async () => {
+  const archive = buildArchive({
+    'Ann Reed_1_assignsubmission_file/link.txt': FIRST,
+    'Ann Reed_2_assignsubmission_file/link.txt': FAILED,
+  })
+  const quiz = csvFormatRows([
+    ['Last name', 'First name', 'Email address', 'State', 'Response 1'],
+    ['Reed', 'Ann', 'a@x.test', 'Finished', FIRST],
+    ['Reed', 'Ann', 'b@x.test', 'Finished', FAILED],
+  ])
+  expect(printMarks(await verify(archive))).toBe('10 00')
+  expect(printMarks(await verify(quiz))).toMatch(/^\?. \?.$/)
 })
 
 test.each([

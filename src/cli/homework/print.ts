@@ -7,7 +7,8 @@ import { type LinkResult, statusLabel } from '../../marking/linkResult.ts'
 import type { Marks } from '../../marking/marks.ts'
 import { isMissing, listOtherWork } from '../../marking/missing.ts'
 import type { Submissions } from '../../marking/reading/submission.ts'
-import { describeOtherRows, isFirstRow, type Student } from '../../marking/student.ts'
+import { describeOtherRows } from '../../marking/remarks.ts'
+import { fullNameOf, isFirstRow, type Student } from '../../marking/student.ts'
 import { classSummary, HEADINGS, missingAnswers, noOtherWork, notJudgedCount } from '../../marking/texts.ts'
 import { formatTable } from '../formatTable.ts'
 import { type Io, toSafeLine } from '../io.ts'
@@ -33,7 +34,7 @@ export function formatResults(students: readonly Student[], items: readonly stri
         ...explainGrade(link.grade).map((line) => ['', line[language]]),
       ]),
       ...(submissionStatus === '' ? [] : [[texts.STATUS[language], submissionStatus]]),
-      ...describeOtherRows(student).map((remark) => ['', texts.withOption(remark)[language]]),
+      ...describeOtherRows(student, items, null).map((remark) => ['', texts.withOption(remark)[language]]),
       ...doubts.map((why) => [texts.TO_CHECK[language], texts.withOption(why)[language]]),
     ].map((cells) => [row, shortName(name), ...cells])
   })
@@ -60,7 +61,7 @@ export function formatMissing(
   const table = lacking.flatMap(({ student, items }) => {
     const work = listOtherWork(student, language)
     return [
-      [student.row, shortName(student.name), items.join(', ')],
+      [student.row, shortName(fullNameOf(student)), items.join(', ')],
       ...(work.length > 0 ? work : [noOtherWork[language]]).map((piece) => ['', '', `  ${piece}`]),
     ]
   })

@@ -40,7 +40,7 @@ export interface Submission {
   readonly otherIds: readonly string[]
   /** The cell of each column that identifies students, or '' if it is blank. */
   readonly identifiers: readonly string[]
-  /** The same for the columns that the teacher chose as the identifier, if any. They then decide alone who is who. */
+  /** The same for the columns that the teacher chose as the identifier, if any. They then decide which rows are joined. */
   readonly chosenIds?: readonly string[]
   /** What the student wrote besides the links, as plain text. */
   readonly explanation: string

@@ -12,6 +12,7 @@ import { findTable, findTableInSheet, holdsAttempt, isFilled, MAX_ROWS, type Row
 import { hashesAfterLink, hashesInColumn, withoutHashes } from './hashes.ts'
 import { normalize } from './headings.ts'
 import { isSentence } from './isSentence.ts'
+import { splitName } from './names.ts'
 import { doubtUnnamedLinks, findLostLinks, findOtherAddresses, readStatus } from './rowDoubts.ts'
 import type { Submission, Submissions } from './submission.ts'
 import { indexOfHeading, isWorksheet, participantNumberOf } from './worksheet.ts'
@@ -162,7 +163,7 @@ function fromCells(row: number, cells: Row, { columns, all, suspects, searched, 
  * another is dropped.
  */
 function joinNames(cells: readonly string[]): string {
-  const parts = cells.filter((cell) => !isBlank(cell)).map((text) => ({ text, words: normalize(text).split(' ') }))
+  const parts = cells.filter((cell) => !isBlank(cell)).map((text) => ({ text, words: splitName(text) }))
   const distinct = parts.filter(({ words }, index) =>
     parts.every((other, otherIndex) => {
       const takesPrecedence = other.words.length > words.length || (otherIndex < index && other.words.length > 1)

@@ -122,7 +122,9 @@ test('an answer that was not found is no zero until the teacher says so, and a s
 
   await tick(page, MISSING_AS_ZERO)
   await page.getByRole('button', { name: /^Adjust .* Young Cy/ }).click()
-  await page.getByRole('textbox', { name: /two leaders.*Young Cy/ }).fill('0.5')
+  await expect(page.getByText('Decide which one counts')).toHaveCount(2)
+  await page.getByRole('textbox', { name: /two leaders.*Young Cy/ }).fill('.5')
+  await expect(page.getByText('Decide which one counts')).toHaveCount(0)
   await page.getByRole('textbox', { name: 'Comment' }).fill('Second try.')
   await expect(page.getByRole('row', { name: /^Cy Young/ })).toContainText(/0\.5 \/ 1.*With a comment/)
   expect(await totals()).toEqual(['1', '0', '0.5'])
@@ -179,6 +181,15 @@ test('a teacher says which rows are one student, keeps their entries, and gets o
   // Release 1.10.0 saved this one, with an entry for a student who has two rows.
   await choose(page, 'Choose another file', 'tests/compat/files/marking-missing.json')
   await expect(page.getByRole('row').filter({ hasText: '0.5 / 1' })).toHaveCount(2)
+
+  // Release 2.0.0 saved this one, and gave Fay the point of Eve, who has the same number.
+  await choose(page, 'Choose another file', 'tests/compat/files/marking-identifier.json')
+  await expect(page.getByRole('row', { name: /^Fay Lin/ })).toContainText(/different names.*Mark by hand/)
+  await expect(page.getByRole('button', { name: 'Eve Hart / Fay Lin' })).toBeVisible()
+  expect(await totals()).toContain('Eve Hart / Fay Lin,')
+  await identifier.check()
+  await expect(page.getByRole('row', { name: /^Fay Lin/ })).toContainText('Missing answer')
+  expect(await totals()).toEqual(expect.arrayContaining(['Ada King,0.75', 'Eve Hart,1', 'Fay Lin,']))
 })
 
 test('a teacher adjusts marks, marks explanations and comments, and Moodle’s feedback is kept', async ({ page }) => {

@@ -128,7 +128,7 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
       )}
       <Missing scored={people} />
       {isComplete && <Unjudged students={marks.students} onCheck={checkAgain} />}
-      {undecided.length > 0 && <Undecided students={undecided} />}
+      {undecided.length > 0 && <Undecided students={undecided.map(({ student }) => student)} />}
       {twins.size > 0 && <p className={page.hint}>{texts.twinsHelp}</p>}
       <table className={css.table} aria-labelledby={headingId}>
         <thead>

@@ -1,11 +1,11 @@
 // A student's name, which leads to their row of the results.
-import type { Student } from '../../../marking/student.ts'
+import { fullNameOf, type Student } from '../../../marking/student.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useTexts } from '../../ui/i18n/messages.ts'
 import { rowIdOf } from './StudentRow.tsx'
 import { markingTexts } from './texts.ts'
 
-export function RowButton({ student }: { readonly student: Pick<Student, 'row' | 'name'> }) {
+export function RowButton({ student }: { readonly student: Student }) {
   const texts = useTexts(markingTexts)
 
   function showRow(): void {
@@ -16,7 +16,7 @@ export function RowButton({ student }: { readonly student: Pick<Student, 'row' |
 
   return (
     <button type="button" className={controls.link} onClick={showRow}>
-      {student.name || texts.rowNumber(student.row)}
+      {fullNameOf(student) || texts.rowNumber(student.row)}
     </button>
   )
 }

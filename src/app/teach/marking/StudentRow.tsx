@@ -1,7 +1,6 @@
 import { memo, useEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { type Adjustment, clearEntries, confirmOutdated } from '../../../marking/adjustment.ts'
-import { describeDoubts } from '../../../marking/doubts.ts'
 import { changedAfterMarking, describeConflict } from '../../../marking/doubtTexts.ts'
 import { writeFeedback } from '../../../marking/feedback.ts'
 import { itemsOf } from '../../../marking/linkResult.ts'
@@ -9,8 +8,9 @@ import { type MoodleGrade, moodleGradeOf } from '../../../marking/moodleGrade.ts
 import { hasFeedback } from '../../../marking/moodleWorksheet.ts'
 import { EXPLANATION, type Points } from '../../../marking/points.ts'
 import type { Worksheet } from '../../../marking/reading/worksheet.ts'
-import { scoreOf } from '../../../marking/score.ts'
-import { describeOtherRows, listAttachments, ONLINE_TEXT, rowsOf, type Student } from '../../../marking/student.ts'
+import { describeOpenDoubts, describeOtherRows } from '../../../marking/remarks.ts'
+import { type Score, scoreOf } from '../../../marking/score.ts'
+import { listAttachments, ONLINE_TEXT, rowsOf, type Student } from '../../../marking/student.ts'
 import { adjustmentOf, type StudentAdjustment } from '../../../marking/studentAdjustment.ts'
 import type { Twins } from '../../../marking/twins.ts'
 import { Icon } from '../../../view/icons.tsx'
@@ -70,7 +70,7 @@ export const StudentRow = memo(function StudentRow({ student, twins, challenges,
               {links.length > 1 && <span>{` (${items.get(item)?.title[language] ?? item})`}</span>}
             </p>
           ))}
-          <Flags student={student} items={challenges} adjustment={adjustment} />
+          <Flags student={student} items={challenges} adjustment={adjustment} score={score} />
           {score?.isOutdated && <OutdatedFlag student={student} outdated={adjustment.outdated} />}
         </td>
         <td className={css.explanation}>
@@ -192,13 +192,14 @@ function GradeCell({ student, grade, maximum }: GradeCellProps) {
 interface FlagsProps extends Pick<Props, 'student'> {
   readonly items: readonly string[]
   readonly adjustment: StudentAdjustment
+  readonly score: Score | null
 }
 
 /** The status of a draft or of late work, and the reasons to doubt the student's marks. */
-function Flags({ student, items, adjustment }: FlagsProps) {
+function Flags({ student, items, adjustment, score }: FlagsProps) {
   const text = useText()
   const titleOf = usePartTitle()
-  const doubts = describeDoubts(student, items)
+  const doubts = describeOpenDoubts(student, items, score)
   const conflicts = Object.entries(adjustment.conflicts).map(([id, conflict]) =>
     describeConflict(titleOf(id), conflict),
   )
@@ -210,7 +211,7 @@ function Flags({ student, items, adjustment }: FlagsProps) {
           <span>{student.submissionStatus}</span>
         </p>
       )}
-      {describeOtherRows(student).map((remark) => (
+      {describeOtherRows(student, items, score).map((remark) => (
         <p key={remark.en} className={css.twins}>
           {text(remark)}
         </p>

@@ -10,7 +10,7 @@ import { markingTexts } from './texts.ts'
 /** The next names appear as these students get their grades. */
 const MAX_NAMES = 6
 
-export function Undecided({ students }: { readonly students: readonly Pick<Student, 'row' | 'name'>[] }) {
+export function Undecided({ students }: { readonly students: readonly Student[] }) {
   const texts = useTexts(markingTexts)
   return (
     <p className={page.message}>

@@ -60,7 +60,7 @@ const en = {
   chooseSheet: 'Choose a sheet',
   chooseColumns: 'Choose the columns',
   identifierHelp:
-    'Rows that match in all the ticked columns are one student, and no others are. Correct any misspelling, or tell namesakes apart, in your file.',
+    'Rows that match in all the ticked columns are marked together. Choose one that tells namesakes apart, such as the address or the student number.',
   confirmLinkColumns: 'Only these columns hold answers',
 
   assignment: 'Assignment and points',
@@ -173,7 +173,7 @@ const fr: typeof en = {
   chooseSheet: 'Choisissez une feuille',
   chooseColumns: 'Choisir les colonnes',
   identifierHelp:
-    'Seules les lignes qui concordent dans toutes les colonnes cochées sont celles d’un même étudiant. Corrigez les fautes de frappe, ou distinguez les homonymes, dans votre fichier.',
+    'Les lignes qui concordent dans toutes les colonnes cochées sont notées ensemble. Choisissez-en une qui distingue les homonymes, comme l’adresse ou le numéro d’étudiant.',
   confirmLinkColumns: 'Seules ces colonnes contiennent des réponses',
 
   assignment: 'Devoir et barème',

@@ -1,0 +1,114 @@
+// What each row of a class says about who its student is, in a form that can be compared. See `people.ts`.
+import { keyOfName, listNameKeys, type Words, wordsIn } from './reading/names.ts'
+import type { Submission } from './reading/submission.ts'
+
+export interface Identity {
+  readonly row: number
+  /** Empty if the row has no name. */
+  readonly name: string
+  readonly words: Words
+  /** None if the row has no name, or if Moodle or a folder says who it is. */
+  readonly nameKeys: readonly string[]
+  /** The address and the student number, by column and in lower case. A value that identifies nobody is empty. */
+  readonly identifiers: readonly string[]
+  /** Whether the teacher chose the class's identifier. */
+  readonly isChosen: boolean
+  /** Null without that choice, or if its value in this row identifies nobody. */
+  readonly chosen: ChosenIdentifier | null
+}
+
+interface ChosenIdentifier {
+  /** The chosen columns must all match, so they make one key. */
+  readonly key: string
+  /** Like `nameKeys`, for all the chosen cells together. */
+  readonly looseKeys: readonly string[]
+  /** The cells, as in `identifiers`. */
+  readonly values: readonly string[]
+}
+
+/** A value that three unrelated names share, such as a tutor's address or "n/a", identifies nobody. */
+export function readIdentities(submissions: readonly Submission[]): Identity[] {
+  const identities = submissions.map(identityOf)
+  const sharers = [...listByKey(identities, (identity) => [...identifierKeysOf(identity), ...chosenKeysOf(identity)])]
+  const common = new Set(sharers.flatMap(([key, rows]) => (hasThreeUnrelatedNames(rows) ? [key] : [])))
+  return identities.map((identity) => ({
+    ...identity,
+    identifiers: identity.identifiers.map((value, column) => (common.has(keyOf(value, column)) ? '' : value)),
+    chosen: chosenKeysOf(identity).some((key) => common.has(key)) ? null : identity.chosen,
+  }))
+}
+
+/** What a spreadsheet leaves of a long number, such as 2.02611E+11. */
+const ROUNDED_NUMBER = /^[\d.,]+E\+\d+$/i
+
+function identityOf({ row, name, id, identifiers, chosenIds, keys: [key = ''] }: Submission): Identity {
+  const ownName = name === id ? '' : name
+  const chosen = chosenIds ? readChosen(chosenIds) : null
+  const identity = { row, name: ownName, words: wordsIn(name), isChosen: chosenIds !== undefined, chosen }
+  // Moodle's participant number outranks an email address, which two accounts can share. A folder is one student's.
+  if (/^(?:participant|folder) /.test(key)) return { ...identity, nameKeys: [], identifiers: [key] }
+  return { ...identity, nameKeys: listNameKeys(ownName), identifiers: identifiers.map(normalizeIdentifier) }
+}
+
+function normalizeIdentifier(value: string): string {
+  return ROUNDED_NUMBER.test(value) ? '' : value.toLowerCase()
+}
+
+function readChosen(cells: readonly string[]): ChosenIdentifier | null {
+  const values = cells.map(normalizeIdentifier)
+  const isName = (value: string) => !/[@\d]/.test(value)
+  const keys = values.map((value) => (isName(value) ? keyOfName(value) : value.replace(/\s/g, '')))
+  if (keys.includes('')) return null
+  const codes = keys.filter((key) => !isName(key))
+  const nameKeys = listNameKeys(values.filter(isName).join(' '))
+  return { key: keys.join('\n'), looseKeys: nameKeys.map((nameKey) => [nameKey, ...codes].join('\n')), values }
+}
+
+function hasThreeUnrelatedNames(rows: readonly Identity[]): boolean {
+  const names = new Map(rows.filter(({ name }) => name !== '').map(({ name, words }) => [name, words]))
+  return hasUnrelatedNames([...names.values()], 3)
+}
+
+/** Whether `count` of these names have no word in common with one another. */
+function hasUnrelatedNames(names: readonly Words[], count: number): boolean {
+  if (count === 1 || names.length === 0) return names.length > 0
+  // This saves trying every pair in a class that has only one or two surnames.
+  if (names[0]?.some((word) => names.every((name) => name.includes(word)))) return false
+  return names.some((first, index) => {
+    const unrelated = names.slice(index + 1).filter((other) => !first.some((word) => other.includes(word)))
+    return hasUnrelatedNames(unrelated, count - 1)
+  })
+}
+
+/** Two rows that have none of these keys in common are neither joined nor compared. */
+export function listKeys(identity: Identity): string[] {
+  return [
+    ...identifierKeysOf(identity),
+    ...chosenKeysOf(identity),
+    ...identity.nameKeys.map((key) => `name ${key}`),
+    ...(identity.chosen?.looseKeys.map((key) => `loose ${key}`) ?? []),
+  ]
+}
+
+function keyOf(value: string, column: number): string {
+  return `${column} ${value}`
+}
+
+function identifierKeysOf({ identifiers }: Identity): string[] {
+  return identifiers.flatMap((value, column) => (value === '' ? [] : [keyOf(value, column)]))
+}
+
+export function chosenKeysOf({ chosen }: Identity): string[] {
+  return chosen ? [`chosen ${chosen.key}`] : []
+}
+
+export function listByKey(rows: readonly Identity[], keysOf: (row: Identity) => string[]): Map<string, Identity[]> {
+  const lists = new Map<string, Identity[]>()
+  for (const row of rows)
+    for (const key of keysOf(row)) {
+      const list = lists.get(key) ?? []
+      list.push(row)
+      lists.set(key, list)
+    }
+  return lists
+}
