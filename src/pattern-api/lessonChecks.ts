@@ -31,7 +31,7 @@ export interface AnswerCheck<T extends TraceTypes = TraceTypes> {
 /** One list for each answer, in the order of the lesson. It is empty if the answer links to no run. */
 export type AnswerChecks<T extends TraceTypes = TraceTypes> = readonly (readonly AnswerCheck<T>[])[]
 
-/** What the text of a link says about the end of its run, by that text in English. */
+/** What the text of a link says about the end of its run, or about its instant `at`, by that text in English. */
 export type LinkChecks<T extends TraceTypes = TraceTypes> = Readonly<Record<string, (end: RunInstant<T>) => boolean>>
 
 /** What the answer of a situation's “Show me” says about its run. */

@@ -64,7 +64,8 @@ export interface StateStyle {
 /**
  * What happens along each arrow of a statechart, in about six words, by the paths of its states: `closed -> open`. The
  * key `* -> open` serves the arrows that consist only of the machine's top-level transitions, and have no entry. The key
- * `closed -> open: trip` gives the transitions on that event an arrow of their own, even if they have no target.
+ * `closed -> open: trip` gives the transitions on that event an arrow of their own, even if they have no target. A
+ * reducer may have words for its derived arrows too, and its chart then draws no other.
  */
 export type ArrowWords = Readonly<Record<string, LocalizedText>>
 

@@ -121,7 +121,7 @@ export async function findLinkProblems(lessonId: string, english: string, checks
   return problems
 }
 
-/** Returns the end of each run that a passage of a lesson links to. */
+/** Returns the end of each run that a passage of a lesson links to, or the instant that the link gives with `at`. */
 export async function playLinkedRuns(lessonId: string, passage: string): Promise<RunInstant[]> {
   const ends: RunInstant[] = []
   for (const [href] of passage.matchAll(/(?<=\]\()[^)]+/g)) {
@@ -130,7 +130,7 @@ export async function playLinkedRuns(lessonId: string, passage: string): Promise
     const link = await readLink(target.href)
     if (!link.ok) throw new Error(`${href}: ${link.why.en}`)
     const pattern = await loadPattern(link.run.pattern)
-    if (pattern) ends.push(instantAt(simulateAndRecord(link.run, pattern), link.run.until))
+    if (pattern) ends.push(instantAt(simulateAndRecord(link.run, pattern), link.atUs ?? link.run.until))
   }
   return ends
 }

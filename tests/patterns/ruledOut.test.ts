@@ -15,7 +15,7 @@ import type { Run } from '../../src/sim/run.ts'
 import { createSimulation } from '../../src/sim/simulation.ts'
 import { US_PER_S } from '../../src/sim/time.ts'
 import { sampleSize } from '../tools/level.ts'
-import { listMachines } from './machines.ts'
+import { type ChartedMachine, listMachines } from './machines.ts'
 import { choicesFor, findRuledOutTaken } from './ruledOut.ts'
 
 /** The number of runs for each choice of the settings concerned. */
@@ -24,10 +24,13 @@ const UNTIL_US = 6 * US_PER_S
 const FAULTS = 8
 
 const patterns = await Promise.all(registry.map(async ({ load }) => (await load()).default))
+/** A reducer's `arrows` leave out the derived transitions that they do not name. */
+const leavesOut = ({ machine, display }: ChartedMachine) =>
+  display.possible ?? (display.arrows && statechartOf(machine).transitions.some(({ derived }) => derived))
 const declaring = patterns.flatMap((pattern) =>
-  listMachines(pattern).flatMap(({ owner, machine, display }) =>
-    display.possible ? { name: `${pattern.card.id}, ${owner}`, pattern, machine, display } : [],
-  ),
+  listMachines(pattern)
+    .filter(leavesOut)
+    .map(({ owner, machine, display }) => ({ name: `${pattern.card.id}, ${owner}`, pattern, machine, display })),
 )
 
 /** Draws faults of every kind. After the first seed, it also draws the parameters that the choice leaves open. */
@@ -80,6 +83,18 @@ test('a wrong declaration is reported', () => {
   assert(pattern?.roles.raftNode)
   const raftNode = { ...pattern.roles.raftNode, possible: () => ({ 'not preVote': false }) }
   expect(findRuledOutTaken({ ...pattern, roles: { raftNode } }, simulateSituation(pattern, 'first-election'))).toEqual([
-    'Role “raftNode”, `possible`: the run takes “follower: on electionTimeout -> candidate”.',
+    'Role “raftNode”, `possible` or `arrows`: the run takes “follower: on electionTimeout -> candidate”.',
   ])
+})
+
+test('a derived arrow that its role’s words leave out is reported', () => {
+  const pattern = patterns.find(({ card }) => card.id === 'paxos')
+  assert(pattern?.roles.acceptor)
+  const acceptor = {
+    ...pattern.roles.acceptor,
+    arrows: () => ({ 'idle -> promised': { en: 'promises', fr: 'promet' } }),
+  }
+  expect(
+    findRuledOutTaken({ ...pattern, roles: { acceptor } }, simulateSituation(pattern, 'value-survives')),
+  ).toContainEqual(expect.stringMatching(/“acceptor”.* takes “promised: .*-> accepted”/))
 })

@@ -1,4 +1,4 @@
-// Checks what a role's `possible` leaves out of its statechart against the transitions that a run takes.
+// Checks what a role's `possible` and `arrows` leave out of its statechart against the transitions that a run takes.
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import type { Parameter } from '../../src/pattern-api/parameter.ts'
 import type { ChartDisplay, Role } from '../../src/pattern-api/role.ts'
@@ -33,7 +33,9 @@ export function findRuledOutTaken(pattern: Pattern, result: Result): string[] {
   return listMachines(pattern).flatMap(({ owner, machine, display }) =>
     chartOfRun(statechartOf(machine), display, result.settings, result.run)
       .chart.transitions.filter((transition) => transition.ruledOut && coverage[owner]?.[transition.id] !== undefined)
-      .map((transition) => `Role “${owner}”, \`possible\`: the run takes “${transitionName(transition)}”.`),
+      .map(
+        (transition) => `Role “${owner}”, \`possible\` or \`arrows\`: the run takes “${transitionName(transition)}”.`,
+      ),
   )
 }
 

@@ -17,7 +17,8 @@ export function applySettings(chart: Statechart, possibilities: Possibilities): 
   const canFail = (guard: string): boolean => isPossible(`not ${guard}`)
   const isPossibleIn = (state: string, name: string): boolean => isPossible(name) && isPossible(`${state}: ${name}`)
   const allowed = chart.transitions.filter(
-    ({ source, trigger, guard, earlierGuards }) =>
+    ({ source, trigger, guard, earlierGuards, ruledOut }) =>
+      !ruledOut &&
       (trigger.kind !== 'event' || isPossibleIn(source, trigger.name)) &&
       (guard === null || isPossibleIn(source, guard)) &&
       earlierGuards.every(canFail),

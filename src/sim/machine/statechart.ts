@@ -53,9 +53,9 @@ export interface ChartTransition {
   readonly earlierGuards: readonly string[]
   /** True if `reducerMachine` generated this transition between two of its derived states. */
   readonly derived: boolean
-  /** Set by `applySettings` if no run with those settings can take it. */
+  /** Set by `applySettings` or `applyWords` if no run with those settings can take it. */
   readonly ruledOut?: true
-  /** Set by `separateArrows` if its role has words for its event. */
+  /** Set by `applyWords` if its role has words for its event or, if it is derived, for its states. */
   readonly hasOwnArrow?: true
 }
 

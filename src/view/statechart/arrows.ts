@@ -29,13 +29,18 @@ export function isAncestor(outer: string, inner: string): boolean {
   return outer === '' || inner.startsWith(`${outer}.`)
 }
 
-/** Returns the chart in which each transition that has words for its event gets an arrow of its own. */
-export function separateArrows(chart: Statechart, words: ArrowWords): Statechart {
+/**
+ * Returns the chart in which each transition that has words of its own gets an arrow of its own. A reducer has a derived
+ * transition between any two states, so once some of them have words, the others are ruled out.
+ */
+export function applyWords(chart: Statechart, words: ArrowWords): Statechart {
+  const hasWords = (transition: ChartTransition) =>
+    (transition.derived || 'name' in transition.trigger) &&
+    movesOf({ ...transition, hasOwnArrow: true }).some((move) => idOf(move) in words)
+  const listsDerived = chart.transitions.some((transition) => transition.derived && hasWords(transition))
   const transitions = chart.transitions.map((transition): ChartTransition => {
-    const separated = { ...transition, hasOwnArrow: true } as const
-    return movesOf(separated).some((move) => 'name' in transition.trigger && idOf(move) in words)
-      ? separated
-      : transition
+    if (hasWords(transition)) return { ...transition, hasOwnArrow: true }
+    return listsDerived && transition.derived ? { ...transition, ruledOut: true } : transition
   })
   return { ...chart, transitions }
 }
@@ -68,9 +73,9 @@ export function findTakenArrows(chart: Statechart, ids: readonly number[], left:
   return [...new Set(taken)]
 }
 
-/** True if an arrow only keeps a reducer's state in step with its data. Its target's condition explains it. */
-export function isDerivedArrow({ transitions }: Arrow): boolean {
-  return transitions.every(({ derived }) => derived)
+/** True if an arrow only keeps a reducer's state in step with its data, and has no words. Its target's condition explains it. */
+export function isBareArrow({ transitions }: Arrow): boolean {
+  return transitions.every(({ derived, hasOwnArrow }) => derived && !hasOwnArrow)
 }
 
 /** Coverage does not say in which state an inherited transition was taken, so any state that was reached counts. */

@@ -9,7 +9,7 @@ import { blankPage, primer, registry } from '../../patterns/registry.ts'
 import { type Statechart, statechartOf, UNNAMED } from '../../sim/machine/statechart.ts'
 import { type Box, overlaps, type Point, pad } from '../geometry/boxes.ts'
 import { countCrossings } from './arrangement.ts'
-import { findArrows, isDerivedArrow } from './arrows.ts'
+import { findArrows, isBareArrow } from './arrows.ts'
 import { PADDING } from './boxContent.ts'
 import { type ChartLayout, nameAreaOf, type PlacedEdge, placeLoopLabels, sourceBoxId } from './chartLayout.ts'
 import { fitFullChart, fitSmallChart } from './fitChart.ts'
@@ -260,7 +260,7 @@ describe.each(cases)('floating labels: %s', (_, machine, content, chart) => {
       const floatingLabels = placeFloatingLabels(layout, edges, labeller, bounds)
       if (
         machine !== nestedMachine &&
-        layout.edges.some((edge) => sourceBoxId(edge) === id && !edge.label && !isDerivedArrow(edge))
+        layout.edges.some((edge) => sourceBoxId(edge) === id && !edge.label && !isBareArrow(edge))
       ) {
         expect(sourceBoxId(floatingLabels[0]?.edge as PlacedEdge), id).toBe(id)
       }

@@ -2,7 +2,7 @@ import type { ChartDisplay } from '../../pattern-api/role.ts'
 import { applySettings } from '../../sim/machine/applySettings.ts'
 import type { Statechart } from '../../sim/machine/statechart.ts'
 import type { Run, Settings } from '../../sim/run.ts'
-import { separateArrows } from './arrows.ts'
+import { applyWords } from './arrows.ts'
 import type { ChartContent } from './labeller.ts'
 
 export interface ChartOfRun {
@@ -18,7 +18,7 @@ export function chartOfRun(
   { variant, interventions, program }: Pick<Run, 'variant' | 'interventions' | 'program'>,
 ): ChartOfRun {
   const words = arrows?.(settings, variant)
-  const whole = separateArrows(ofMachine, words ?? {})
+  const whole = applyWords(ofMachine, words ?? {})
   // A learner's program can send what the settings would rule out.
   const isNarrowed = possible && program === undefined
   return {

@@ -2,7 +2,7 @@
 // placed where it covers neither states nor other labels. All lengths are in px.
 import { pairs } from 'd3-array'
 import { type Box, overlaps, type Point } from '../geometry/boxes.ts'
-import { isDerivedArrow } from './arrows.ts'
+import { isBareArrow } from './arrows.ts'
 import { type Label, measureLabel } from './boxContent.ts'
 import { type ChartLayout, nameAreaOf, type PlacedEdge, sourceBoxId } from './chartLayout.ts'
 import type { Labeller } from './labeller.ts'
@@ -13,14 +13,14 @@ export interface FloatingLabel extends Point, Label {
 
 /**
  * Returns the edges that leave the `inspected` (hovered, focused or selected) box, followed by the `taken` ones.
- * Edges that already have a label in the layout are skipped, and so are derived ones.
+ * Edges that already have a label in the layout are skipped, and so are bare ones.
  */
 export function chooseEdgesToLabel(
   layout: ChartLayout,
   taken: ReadonlySet<string>,
   inspected: string | null,
 ): PlacedEdge[] {
-  const edges = layout.edges.filter((edge) => edge.label === null && !isDerivedArrow(edge))
+  const edges = layout.edges.filter((edge) => edge.label === null && !isBareArrow(edge))
   const outgoing = edges.filter((edge) => sourceBoxId(edge) === inspected)
   return [...new Set([...outgoing, ...edges.filter(({ id }) => taken.has(id))])]
 }

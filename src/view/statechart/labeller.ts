@@ -2,7 +2,7 @@
 import type { ArrowWords, StateStyle } from '../../pattern-api/role.ts'
 import type { ChartState, ChartTransition } from '../../sim/machine/statechart.ts'
 import type { Language } from '../../text/localizedText.ts'
-import { type Arrow, isDerivedArrow } from './arrows.ts'
+import { type Arrow, isBareArrow } from './arrows.ts'
 import { type StatechartTexts, statechartTexts } from './texts.ts'
 
 export interface ChartContent {
@@ -40,7 +40,7 @@ export function createLabeller({ states, arrows = {} }: ChartContent, lang: Lang
       return condition?.[lang] ?? `[${guard}]`
     },
     words: (arrow) => {
-      if (isDerivedArrow(arrow)) return ''
+      if (isBareArrow(arrow)) return ''
       return arrows[keyOfWords(arrow, arrows)]?.[lang] ?? arrow.transitions.map(code).join(', ')
     },
     guard: (transition) => formatGuard(transition, texts, () => texts.otherwise),

@@ -120,6 +120,13 @@ test('a derived chart has words on its states, and only on the arrows that are n
   expect(names[0]).toBe('idle, has no order, initial state. Transitions to busy; waiting; removed: is told to leave.')
 })
 
+test('a derived chart whose arrows have words draws no others', async () => {
+  const { arrows, names } = await draw('paxos', 'acceptor')
+  expect(Object.keys(arrows).sort()).toEqual(['idle -> accepted', 'idle -> promised', 'promised -> accepted'])
+  expect(Object.values(arrows)).not.toContain('')
+  expect(names[1]).toMatch(/^promised, refuses ballots below its promise\. .*accepted: receives Accept/)
+})
+
 test('a role that has no words yet shows its identifiers', async () => {
   const labeller = createLabeller({ states: {} }, 'en')
   const raft = await draw('leader-election', 'raftNode')

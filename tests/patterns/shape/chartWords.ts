@@ -1,7 +1,7 @@
 // Checks that a pattern's statecharts are in words: every arrow and every derived state has some, and none are unused.
 import { groups } from 'd3-array'
 import type { Pattern } from '../../../src/pattern-api/definePattern.ts'
-import { findArrows, isDerivedArrow } from '../../../src/view/statechart/arrows.ts'
+import { findArrows, isBareArrow } from '../../../src/view/statechart/arrows.ts'
 import { keyOfWords } from '../../../src/view/statechart/labeller.ts'
 import { listCharts, type ShownChart } from '../charts.ts'
 import { findTextProblems } from './texts.ts'
@@ -27,7 +27,7 @@ function checkArrows(charts: readonly ShownChart[]): string[] {
   const written = charts.flatMap(({ content: { arrows = {} } }) => Object.entries(arrows))
   const drawn = charts.flatMap(({ chart, when, content: { arrows = {} } }) =>
     findArrows(chart)
-      .filter((arrow) => !isDerivedArrow(arrow))
+      .filter((arrow) => !isBareArrow(arrow))
       .map((arrow) => keyOfWords(arrow, arrows))
       .map((key) => ({ key, when, words: arrows[key] })),
   )

@@ -88,6 +88,8 @@ export const answerChecks: AnswerChecks<SnapshotTrace> = [
 ]
 
 export const linkChecks: LinkChecks<SnapshotTrace> = {
+  'Open that run while all three banks are recording': ({ nodes }) =>
+    ['n1', 'n2', 'n3'].every((id) => nodes[id]?.state === 'recording'),
   'the €30 that is counted twice': (end) => isViolated(end, 'consistent-cut') && totalOf(end) === 330,
 }
 

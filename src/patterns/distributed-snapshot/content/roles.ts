@@ -1,7 +1,34 @@
 // How a bank is displayed: its states, fields and messages.
 
-import { defineRole } from '../../../pattern-api/role.ts'
+import { type ArrowWords, defineRole } from '../../../pattern-api/role.ts'
+import type { Settings } from '../../../sim/run.ts'
 import { bankFields, bankMachine } from '../protocol/bank.ts'
+
+const LAST_REPORT = { en: 'last report: the snapshot is complete', fr: 'dernier rapport : le snapshot est complet' }
+
+const POLLING_ARROWS: ArrowWords = {
+  'idle -> collecting': {
+    en: 'records its balance, asks the others for theirs',
+    fr: 'enregistre son solde, demande le leur aux autres',
+  },
+  'collecting -> idle': LAST_REPORT,
+}
+
+function markerArrows({ recordChannels }: Settings): ArrowWords {
+  const report = recordChannels
+    ? { en: 'its balance and the money in transit', fr: 'son solde et l’argent en transit' }
+    : { en: 'only its balance', fr: 'seulement son solde' }
+  return {
+    'idle -> recording': {
+      en: 'initiates, or first marker: records its balance',
+      fr: 'à son initiative ou au premier marqueur : note son solde',
+    },
+    'recording -> idle': { en: `last marker: reports ${report.en}`, fr: `dernier marqueur : rapporte ${report.fr}` },
+    'recording -> collecting': { en: 'last marker, at the initiator', fr: 'dernier marqueur, chez l’initiatrice' },
+    'collecting -> idle': LAST_REPORT,
+    'collecting -> recording': { en: 'another snapshot begins', fr: 'un autre snapshot commence' },
+  }
+}
 
 const bank = defineRole({
   title: { en: 'Bank', fr: 'Banque' },
@@ -20,7 +47,10 @@ const bank = defineRole({
     recording: {
       title: { en: 'recording', fr: 'enregistre' },
       tone: 'trying',
-      condition: { en: 'a marker has not arrived yet', fr: 'un marqueur n’est pas encore arrivé' },
+      condition: {
+        en: 'sends a marker on each channel, and awaits one',
+        fr: 'envoie un marqueur sur chaque canal, et en attend un',
+      },
     },
     collecting: {
       title: { en: 'awaiting reports', fr: 'attend les rapports' },
@@ -28,6 +58,7 @@ const bank = defineRole({
       condition: { en: 'has recorded its own part', fr: 'a enregistré sa propre partie' },
     },
   },
+  arrows: (settings, variant) => (variant === 'chandyLamport' ? markerArrows(settings) : POLLING_ARROWS),
   fields: {
     balance: { en: 'Balance', fr: 'Solde' },
     recorded: { en: 'Last recorded balance', fr: 'Dernier solde enregistré' },

@@ -1,5 +1,5 @@
 // What the lesson says about its figures and about the runs that its answers link to, and what “Show me” answers.
-import type { AnswerChecks, FigureChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { AnswerChecks, FigureChecks, LinkChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { acceptorFields } from '../protocol/acceptor.ts'
@@ -85,4 +85,9 @@ export const answerChecks: AnswerChecks<PaxosTrace> = [
 
 export const showMeChecks: ShowMeChecks = {
   'two-proposals': [{ says: 'B is chosen as well as A', holds: choosesBoth }],
+}
+
+export const linkChecks: LinkChecks = {
+  'Open that run after the second ballot': ({ nodes: { a3 } }) =>
+    a3?.state === 'accepted' && acceptorFields.of(a3).acceptedBallot === 12,
 }

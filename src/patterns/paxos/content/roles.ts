@@ -61,19 +61,33 @@ export const roles = {
       idle: {
         title: { en: 'idle', fr: 'au repos' },
         tone: 'neutral',
-        condition: { en: 'has made no promise', fr: 'n’a fait aucune promesse' },
+        condition: { en: 'refuses no ballot', fr: 'ne refuse aucun scrutin' },
       },
       promised: {
         title: { en: 'promised', fr: 'a promis' },
         tone: 'calm',
-        condition: { en: 'has accepted no value yet', fr: 'n’a encore accepté aucune valeur' },
+        condition: { en: 'refuses ballots below its promise', fr: 'refuse les scrutins inférieurs à sa promesse' },
       },
       accepted: {
         title: { en: 'accepted', fr: 'a accepté' },
         tone: 'good',
-        condition: { en: 'holds a value and its ballot', fr: 'détient une valeur et son scrutin' },
+        condition: {
+          en: 'refuses lower ballots, reports its value to higher ones',
+          fr: 'refuse les scrutins inférieurs, signale sa valeur aux suivants',
+        },
       },
     },
+    arrows: () => ({
+      'idle -> promised': {
+        en: 'receives Prepare, promises that ballot',
+        fr: 'reçoit Prepare, fait une promesse pour ce scrutin',
+      },
+      'promised -> accepted': {
+        en: 'receives Accept for that ballot or a higher one',
+        fr: 'reçoit Accept pour ce scrutin ou un suivant',
+      },
+      'idle -> accepted': { en: 'receives Accept without its Prepare', fr: 'reçoit Accept sans son Prepare' },
+    }),
     fields: {
       promised: { en: 'Highest ballot promised', fr: 'Numéro de la dernière promesse' },
       acceptedBallot: { en: 'Ballot of the last accepted value', fr: 'Scrutin de la dernière valeur acceptée' },

@@ -1,5 +1,5 @@
 // What the lesson says about its figures and about the runs that its answers link to, and what “Show me” answers.
-import type { AnswerChecks, FigureChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { AnswerChecks, FigureChecks, LinkChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { peerFields } from '../protocol/peer.ts'
 import type { GossipTrace } from '../protocol/trace.ts'
@@ -121,4 +121,8 @@ export const showMeChecks: ShowMeChecks = {
   'one-knows': [
     { says: '13 rounds instead of 6', holds: (end, unedited) => roundsOf(end) === 13 && roundsOf(unedited) === 6 },
   ],
+}
+
+export const linkChecks: LinkChecks = {
+  'Open a run as its first nodes give up': ({ nodes }) => nodes.n17?.state === 'tired',
 }

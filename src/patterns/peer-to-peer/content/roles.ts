@@ -3,6 +3,25 @@
 import { defineRole } from '../../../pattern-api/role.ts'
 import { peerFields, peerMachine } from '../protocol/peer.ts'
 
+const FIRST_UPDATE = {
+  pushPull: {
+    en: 'gets an update, whichever peer calls, or publishes one',
+    fr: 'obtient une mise à jour, qu’il appelle ou soit appelé, ou en publie une',
+  },
+  push: {
+    en: 'is pushed an update, or publishes one',
+    fr: 'un voisin lui pousse une mise à jour, ou il en publie une',
+  },
+  pull: {
+    en: 'asks a neighbour that has an update, or publishes one',
+    fr: 'interroge un voisin qui a une mise à jour, ou en publie une',
+  },
+  flooding: {
+    en: 'gets an update, and forwards it once to its neighbours',
+    fr: 'obtient une mise à jour, et la relaie une fois à ses voisins',
+  },
+}
+
 const peer = defineRole({
   title: { en: 'Peer', fr: 'Pair' },
   kind: 'peer',
@@ -17,14 +36,22 @@ const peer = defineRole({
     informed: {
       title: { en: 'has an update', fr: 'avec une mise à jour' },
       tone: 'good',
-      condition: null,
+      condition: { en: 'passes it on to its neighbours', fr: 'la transmet à ses voisins' },
     },
     tired: {
       title: { en: 'stopped gossiping', fr: 'ne diffuse plus' },
       tone: 'waiting',
-      condition: { en: 'too many peers already had the update', fr: 'trop de pairs avaient déjà la mise à jour' },
+      condition: { en: 'keeps the update, but no longer pushes it', fr: 'garde la mise à jour, sans plus la pousser' },
     },
   },
+  arrows: ({ stopAfter }, variant) => ({
+    'unaware -> informed': FIRST_UPDATE[variant as keyof typeof FIRST_UPDATE],
+    'informed -> tired': {
+      en: `is told “already known” ${stopAfter === 1 ? 'once' : `${stopAfter} times`}`,
+      fr: `reçoit ${stopAfter === 1 ? 'une' : stopAfter} fois la réponse « déjà connue »`,
+    },
+    'tired -> informed': { en: 'gets a newer update', fr: 'obtient une mise à jour plus récente' },
+  }),
   fields: {
     news: { en: 'Update version', fr: 'Version de la mise à jour' },
     by: { en: 'Published by', fr: 'Publiée par' },

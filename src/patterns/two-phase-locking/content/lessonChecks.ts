@@ -1,5 +1,5 @@
 // What the lesson says about its figures and about the runs that its answers link to, and what “Show me” answers.
-import type { AnswerChecks, FigureChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { AnswerChecks, FigureChecks, LinkChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { requestsSince } from '../../../pattern-parts/views/endedRequests.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -64,4 +64,8 @@ export const showMeChecks: ShowMeChecks<LockingTrace> = {
       holds: (end) => end.metrics.commits === 3 && victimsOf(end) === 'T2' && isViolated(end, 'victims-deadlocked'),
     },
   ],
+}
+
+export const linkChecks: LinkChecks = {
+  'Open a run just after its victim aborts': ({ nodes }) => nodes.cleo?.state === 'aborted',
 }

@@ -1,12 +1,37 @@
 // The kinds of node, and how their states, fields and messages are displayed.
-import { defineRole } from '../../../pattern-api/role.ts'
+import { defineRole, operatorOnly } from '../../../pattern-api/role.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { clientFields, clientMachine } from '../protocol/client.ts'
 import { siteFields, siteMachine } from '../protocol/site.ts'
+
+/** Why a waiting transaction aborts, by variant. */
+const ABORTS = {
+  edgeChasing: { en: 'deadlock victim: releases its locks', fr: 'victime d’un interblocage : libère ses verrous' },
+  timeout: { en: 'waits too long: releases its locks', fr: 'attend trop longtemps : libère ses verrous' },
+  waitDie: {
+    en: 'younger than the holder: dies, releases its locks',
+    fr: 'plus jeune que le détenteur : meurt, libère ses verrous',
+  },
+  woundWait: {
+    en: 'wounded by an older one: releases its locks',
+    fr: 'blessée par une plus ancienne : libère ses verrous',
+  },
+}
+const DELAYED_RETRY = { en: 'retries after a delay', fr: 'réessaie après un délai' }
+const stampedRetry = (isKept: boolean): LocalizedText =>
+  isKept
+    ? { en: 'retries with the same timestamp', fr: 'réessaie avec la même estampille' }
+    : { en: 'retries with a new timestamp', fr: 'réessaie avec une nouvelle estampille' }
+const LATE_ABORT = { en: 'an abort arrives late', fr: 'une annulation arrive en retard' }
+const CANCELLED = { en: 'is cancelled', fr: 'est abandonnée' }
 
 const client = defineRole({
   title: { en: 'Client', fr: 'Client' },
   machine: clientMachine,
-  possible: ({ handleDeadlocks }) => ({ retryPending: handleDeadlocks === true }),
+  possible: ({ handleDeadlocks }, _, lines) => ({
+    retryPending: handleDeadlocks === true,
+    ...operatorOnly(lines, 'working: noTransaction', 'aborted: noTransaction'),
+  }),
   client: true,
   work: 'heavy',
   usesDisk: true,
@@ -37,6 +62,22 @@ const client = defineRole({
       condition: { en: 'will retry the transaction', fr: 'va réessayer la transaction' },
     },
   },
+  arrows: ({ holdLocks, keepTimestamp }, variant) => ({
+    'idle -> waiting': { en: 'requests the first lock', fr: 'demande le premier verrou' },
+    'waiting -> working': holdLocks
+      ? { en: 'gets the first lock, and keeps it', fr: 'obtient le premier verrou, et le garde' }
+      : { en: 'gets the first lock, reads, releases it', fr: 'obtient le premier verrou, lit, le libère' },
+    'working -> waiting': { en: 'requests the second lock', fr: 'demande le second verrou' },
+    'waiting -> idle': {
+      en: 'gets the second lock: commits, then releases',
+      fr: 'obtient le second verrou : valide, puis libère tout',
+    },
+    'working -> idle': CANCELLED,
+    'waiting -> aborted': ABORTS[variant as keyof typeof ABORTS],
+    'working -> aborted': variant === 'woundWait' ? ABORTS.woundWait : LATE_ABORT,
+    'aborted -> waiting': variant === 'timeout' ? DELAYED_RETRY : stampedRetry(keepTimestamp === true),
+    'aborted -> idle': CANCELLED,
+  }),
   fields: {
     transaction: { en: 'Transaction', fr: 'Transaction' },
     attempt: { en: 'Attempt', fr: 'Tentative' },

@@ -87,12 +87,13 @@ export function NodeInspector({ pattern, run, topology, spec, children }: Props)
   )
 }
 
-/** True if the role's author wrote transitions between states, as opposed to those that are derived from its data. */
-function hasWrittenChart({ machine, instances }: Role): boolean {
+/** True if the role's author wrote what happens between states, as opposed to only deriving them from its data. */
+function hasWrittenChart({ machine, instances, arrows }: Role): boolean {
   const shown = instances?.machine ?? machine
   return (
     hasStatechart(shown) &&
-    statechartOf(shown).transitions.some(({ derived, targets }) => !derived && targets.length > 0)
+    (arrows !== undefined ||
+      statechartOf(shown).transitions.some(({ derived, targets }) => !derived && targets.length > 0))
   )
 }
 

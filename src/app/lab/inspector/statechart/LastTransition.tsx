@@ -84,10 +84,15 @@ function describeGuards(
 ): string[] {
   if (!inferred) return []
   const guardTextOf = (id: number) => labeller.guard(transitions[id] as ChartTransition)
+  // Of the eventless transitions, only a derived one can have words of its own, which then say it all.
+  const lacksWords = (id: number) => !transitions[id]?.hasOwnArrow
   const [triggered, ...others] = inferred.triggered
   const triggeredGuard = triggered === undefined || others.length > 0 ? '' : guardTextOf(triggered)
   return [
     triggeredGuard,
-    ...inferred.eventless.map(guardTextOf).map((text) => (text === '' ? '' : details.thenGuard(text))),
+    ...inferred.eventless
+      .filter(lacksWords)
+      .map(guardTextOf)
+      .map((text) => (text === '' ? '' : details.thenGuard(text))),
   ]
 }

@@ -3,7 +3,7 @@
 import { Fragment, useMemo } from 'react'
 import type { ChartTransition } from '../../../../sim/machine/statechart.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
-import { findArrows, isAncestor, isDerivedArrow } from '../../../../view/statechart/arrows.ts'
+import { findArrows, isAncestor, isBareArrow } from '../../../../view/statechart/arrows.ts'
 import { statechartTexts } from '../../../../view/statechart/texts.ts'
 import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'
@@ -21,7 +21,7 @@ export function TransitionTable({ live, from }: Props) {
   const { chart, wholeChart, labeller, highlighted, coverage } = live
   const m = useMessages()
   const details = useTexts(detailTexts)
-  const arrows = useMemo(() => findArrows(chart).filter((arrow) => !isDerivedArrow(arrow)), [chart])
+  const arrows = useMemo(() => findArrows(chart).filter((arrow) => !isBareArrow(arrow)), [chart])
   const titleOf = (path: string) => {
     const state = wholeChart.states.find((candidate) => candidate.path === path)
     // A transition declared on the root state, which has no parent, applies in any state.

@@ -32,8 +32,11 @@ export function useLastTransition(chart: Statechart, stateChange: StateChange | 
       stateChange && stateChange.state !== null
         ? inferTransitions(chart, stateChange.previous, stateChange.state, stimulusOf(cause))
         : null
-    const ids = inferred ? [...inferred.triggered, ...inferred.eventless] : []
-    const arrows = findTakenArrows(chart, ids, activeStates(chart, stateChange?.previous ?? ''))
+    const left = activeStates(chart, stateChange?.previous ?? '')
+    // A reducer that restarts finds its state on its disk, so the words of a derived arrow would be false.
+    const isTaken = (id: number) => left.size > 0 || !chart.transitions[id]?.derived
+    const ids = inferred ? [...inferred.triggered, ...inferred.eventless].filter(isTaken) : []
+    const arrows = findTakenArrows(chart, ids, left)
     return {
       stateChange,
       cause,
