@@ -66,8 +66,15 @@ export function causeOfLostWrites(design: Design, { trace, evidence }: TracedVio
   }
 }
 
-export function acknowledges({ from, message: { key, position } }: SentReply): LocalizedText {
-  if (position === undefined) return { en: `@${from} acknowledges a write.`, fr: `@${from} acquitte une écriture.` }
+/** A database without a log names neither the position nor the key, but the caller may know the key. */
+export function acknowledges({ from, message }: SentReply, key = message.key): LocalizedText {
+  const { position } = message
+  if (key === undefined) return { en: `@${from} acknowledges a write.`, fr: `@${from} acquitte une écriture.` }
+  if (position === undefined)
+    return {
+      en: `@${from} acknowledges a write of key ${key}.`,
+      fr: `@${from} acquitte une écriture sur la clé ${key}.`,
+    }
   return {
     en: `@${from} acknowledges write ${position}, of key ${key}.`,
     fr: `@${from} acquitte l’écriture n° ${position}, sur la clé ${key}.`,

@@ -38,7 +38,7 @@ export function causeOfStaleRead(design: Design, staleMs: number, violation: Tra
   const stored = cached?.entry.stored
   const steps = [
     ...(cached ? stepsOfEntry(cached, read.from) : []),
-    { event: write, says: acknowledges(write) },
+    { event: write, says: acknowledges(write, key) },
     { event: read, says: cached ? answersFromEntry(cached, read) : readsShortLog(read) },
   ]
   return {
