@@ -87,7 +87,7 @@ function stepsOfEntry({ entry: { key, stored }, read: { event } }: Cached, cache
   const log =
     position === undefined
       ? { en: '', fr: '' }
-      : { en: ` Its log ends at write ${position}.`, fr: ` Son journal s’arrête à l’écriture n° ${position}.` }
+      : { en: ` Its log ends at write ${position}.`, fr: ` Son journal s’arrête à l’écriture n° ${position}.` }
   return [
     {
       event,
@@ -116,6 +116,6 @@ function answersFromEntry({ entry: { key, stored } }: Cached, { from }: SentRepl
 function readsShortLog({ from, message: { key, position } }: SentReply): LocalizedText {
   return {
     en: `@${from} reads key ${key}, but its log ends at write ${position}.`,
-    fr: `@${from} lit la clé ${key}, mais son journal s’arrête à l’écriture n° ${position}.`,
+    fr: `@${from} lit la clé ${key}, mais son journal s’arrête à l’écriture n° ${position}.`,
   }
 }

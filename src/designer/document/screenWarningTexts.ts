@@ -18,7 +18,7 @@ export function screenTexts(design: Design): WarningTexts {
     nothingToCancel: (id) => fileTexts.nothingToCancel(name(id)),
     writeOnlyReads: (route, { caller, call, cache }) => ({
       en: `The “${route}” requests write nothing, because “${name(caller)}” only reads “${name(call)}” through “${name(cache)}”. Set that step to “Write”.`,
-      fr: `Les requêtes « ${route} » n’écrivent rien, car « ${name(caller)} » ne fait que lire « ${name(call)} » via « ${name(cache)} ». Réglez cette étape sur « Écriture ».`,
+      fr: `Les requêtes « ${route} » n’écrivent rien, car « ${name(caller)} » ne fait que lire « ${name(call)} » via « ${name(cache)} ». Réglez cette étape sur « Écriture ».`,
     }),
     unusedComponent: (id) => ({
       en: `No request reaches “${name(id)}”.`,

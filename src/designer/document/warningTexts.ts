@@ -101,7 +101,7 @@ function writeOnlyReads(route: string, { caller, call, cache }: CachedStep): Loc
   const step = `{ "call": "${call}", "cache": "${cache}" }`
   return {
     en: `The “${route}” requests write nothing, because the step ${step} of “${caller}” has a cache, and so it reads. Add "write": true to that step.`,
-    fr: `Les requêtes « ${route} » n’écrivent rien, car l’étape ${step} de « ${caller} » a un cache, et fait donc une lecture. Ajoutez "write": true à cette étape.`,
+    fr: `Les requêtes « ${route} » n’écrivent rien, car l’étape ${step} de « ${caller} » a un cache, et fait donc une lecture. Ajoutez "write": true à cette étape.`,
   }
 }
 

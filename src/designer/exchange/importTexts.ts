@@ -187,7 +187,7 @@ export const storeCallsNothing: LocalizedText = {
 }
 export const secondCache: LocalizedText = {
   en: 'A read goes through only one cache, and this caller already has one. If this one holds data of its own, such as sessions, change its kind to database.',
-  fr: 'Une lecture ne passe que par un cache, et cet appelant en a déjà un. Si celui-ci contient ses propres données, comme des sessions, choisissez le type « base de données ».',
+  fr: 'Une lecture ne passe que par un cache, et cet appelant en a déjà un. Si celui-ci contient ses propres données, comme des sessions, choisissez le type « base de données ».',
 }
 export const secondOrigin: LocalizedText = {
   en: 'A cache stands in front of only one of its caller’s targets, and this cache already has one. To cache this target too, draw a separate cache in front of it.',
@@ -332,7 +332,7 @@ export const unreached: LocalizedText = {
 }
 export const unconsumed: LocalizedText = {
   en: 'No worker consumes this queue, so it will fill up. If a service that seems to publish to it is really its consumer, change that service’s kind to worker, or end its name with “worker” in the file. Otherwise, add a worker to the design.',
-  fr: 'Aucun worker ne consomme cette file, qui finira par se remplir. Si un service qui semble y publier est en fait son consommateur, donnez-lui le type « worker », ou terminez son nom par « worker » dans le fichier. Sinon, ajoutez un worker à l’architecture.',
+  fr: 'Aucun worker ne consomme cette file, qui finira par se remplir. Si un service qui semble y publier est en fait son consommateur, donnez-lui le type « worker », ou terminez son nom par « worker » dans le fichier. Sinon, ajoutez un worker à l’architecture.',
 }
 
 export const users: LocalizedText = { en: 'Users', fr: 'Utilisateurs' }
