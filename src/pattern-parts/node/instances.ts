@@ -3,6 +3,7 @@
 import type { AnyStateMachine, ContextFrom, EventFromLogic, SnapshotFrom } from 'xstate'
 import { stepMachine } from '../../sim/machine/adapter.ts'
 import type { MachineEvent, MachineSnapshot } from '../../sim/machine/step.ts'
+import { transitionDefinitions } from '../../sim/machine/transitionIds.ts'
 import type { InstanceId, InstanceStep } from '../../sim/trace.ts'
 import type { Effect } from './effects.ts'
 
@@ -49,6 +50,8 @@ export function instanceChart<Machine extends AnyStateMachine, Action extends st
   const snapshots = new Map(
     Object.keys(machine.states).map((value) => [value, machine.resolveState({ value, context: {} })]),
   )
+  // A long trace keeps every record, so those of one transition share their list.
+  const alone = transitionDefinitions(machine).map((_, id) => [id])
   return {
     start: (instance, operation) =>
       record({ instance, kind: 'started', previous: null, state: initial, transitions: NONE, operation }),
@@ -56,13 +59,14 @@ export function instanceChart<Machine extends AnyStateMachine, Action extends st
     step(instance, previous, context, event) {
       const before = { ...(snapshots.get(previous) as MachineSnapshot) }
       before.context = context
-      const { snapshot, actions, transitions } = stepMachine(machine, before, event as MachineEvent)
+      const { snapshot, actions, transitions: taken = NONE } = stepMachine(machine, before, event as MachineEvent)
+      const transitions = taken.length === 1 ? (alone[taken[0] as number] as number[]) : taken
       const state = snapshot.value as StateOf<Machine>
       return {
         state,
         context: snapshot.context,
         actions: actions.map((action) => (action as { readonly name: string }).name as Action),
-        records: transitions?.length ? [record({ instance, kind: 'moved', previous, state, transitions })] : NONE,
+        records: transitions.length > 0 ? [record({ instance, kind: 'moved', previous, state, transitions })] : NONE,
       }
     },
   }
