@@ -18,6 +18,8 @@ const STUB = 7
 interface Box extends Point, Size {
   readonly state: ChartState
   readonly isAnyState: boolean
+  /** How far the labels of its loops reach above and below it, in px. */
+  readonly overhang: number
 }
 
 /** The point where one end of an edge meets a box. */
@@ -83,9 +85,15 @@ function addAttachment(
     (other) => parentPathOf(other) === parentPathOf(box) && Math.abs(centreY(other) - centreY(box)) < 1,
   )
   if (from.y < centreY(box)) {
-    boxAttachments.top.push({ edge, end, approachX: from.x, y: box.y, rowY: Math.min(...row.map(({ y }) => y)) - STUB })
+    boxAttachments.top.push({
+      edge,
+      end,
+      approachX: from.x,
+      y: box.y,
+      rowY: Math.min(...row.map(({ y, overhang }) => y - overhang)) - STUB,
+    })
   } else {
-    const rowY = Math.max(...row.map(({ y, height }) => y + height)) + STUB
+    const rowY = Math.max(...row.map(({ y, height, overhang }) => y + height + overhang)) + STUB
     boxAttachments.bottom.push({ edge, end, approachX: from.x, y: box.y + box.height, rowY })
   }
 }

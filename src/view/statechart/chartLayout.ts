@@ -58,6 +58,7 @@ export interface ChartStyle {
 }
 
 const MARGIN = 8
+const LOOP_LABEL_GAP = 10
 
 /** Returns the id of the box where an edge starts. */
 export function sourceBoxId({ source, target }: Arrow): string {
@@ -69,7 +70,9 @@ export function arrowsFrom({ id, loops }: StateBox, { edges }: ChartLayout): Arr
   return [...edges.filter((edge) => sourceBoxId(edge) === id), ...loops]
 }
 
-const heightOfLabels = (loops: readonly Loop[]) => sum(loops, ({ label }) => label?.height)
+/** Returns the distance from the top of a box's first loop label to that of the label after these. */
+const offsetAfter = (loops: readonly Loop[]) => sum(loops, ({ label }) => (label ? label.height + LOOP_LABEL_GAP : 0))
+const heightOfLabels = (loops: readonly Loop[]) => Math.max(0, offsetAfter(loops) - LOOP_LABEL_GAP)
 
 /** Returns the loops of a box that have a label, with its position. */
 export function placeLoopLabels({
@@ -82,7 +85,7 @@ export function placeLoopLabels({
   const top = y + (height - heightOfLabels(loops)) / 2
   return loops.flatMap(({ label, ...arrow }, index) =>
     label
-      ? { ...arrow, label: { ...label, x: x + width + LOOP_WIDTH, y: top + heightOfLabels(loops.slice(0, index)) } }
+      ? { ...arrow, label: { ...label, x: x + width + LOOP_WIDTH, y: top + offsetAfter(loops.slice(0, index)) } }
       : [],
   )
 }
@@ -274,11 +277,15 @@ function runLayout(context: LayoutContext): ChartLayout {
 
   const rootMargin = root.level ? 0 : MARGIN
   place(root, rootMargin, rootMargin)
+  const withOverhang = boxes.map((box) => ({
+    ...box,
+    overhang: Math.max(0, heightOfLabels(box.loops) - box.height) / 2,
+  }))
   return {
     width: root.width + 2 * rootMargin,
     height: root.height + 2 * rootMargin,
     boxes,
-    edges: attachEdges(context.edges, waypoints, boxes).map((points, index) => ({
+    edges: attachEdges(context.edges, waypoints, withOverhang).map((points, index) => ({
       ...(context.edges[index] as Arrow),
       points,
       label: placeEdgeLabel(labels[index] ?? null, context.labels[index] ?? null),
