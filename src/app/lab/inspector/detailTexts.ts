@@ -26,7 +26,7 @@ const en = {
   notes: {
     crashed: 'Crashed: no current state',
     lost: 'Lost in the crash',
-    notStarted: 'Not started yet',
+    notStarted: 'Nothing to follow on this node yet',
     notLoaded: 'No transition in the loaded part of the run so far',
   },
   noState: {
@@ -108,7 +108,7 @@ const fr: DetailTexts = {
   notes: {
     crashed: 'En panne : aucun état courant',
     lost: 'Perte lors du crash',
-    notStarted: 'Rien n’a encore commencé',
+    notStarted: 'Rien à suivre sur ce nœud pour l’instant',
     notLoaded: 'Encore aucune transition dans la partie chargée de l’exécution',
   },
   noState: { crashed: 'nœud en panne', lost: 'perte lors du crash', notStarted: 'à venir', notLoaded: 'état inconnu' },

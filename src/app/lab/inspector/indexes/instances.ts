@@ -27,8 +27,7 @@ export interface InstanceIndex {
   readonly changes: Map<InstanceId, InstanceChange[]>
   readonly lives: Life[]
   readonly ends: InstanceChange[]
-  /** The changes from one state to another. */
-  readonly moves: InstanceChange[]
+  readonly all: InstanceChange[]
   /** The first instance that served each operation. */
   readonly byOperation: Map<number, InstanceId>
   /** What has not ended by the last event that was read. */
@@ -53,7 +52,7 @@ export function indexInstances(node: string, chart: Statechart) {
   const isCrash = (event: TraceEvent) => event.type === 'node.crashed' && event.node === node
 
   return createIncrementalReader<InstanceIndex>(
-    () => ({ changes: new Map(), lives: [], ends: [], moves: [], byOperation: new Map(), open: new Map() }),
+    () => ({ changes: new Map(), lives: [], ends: [], all: [], byOperation: new Map(), open: new Map() }),
     (index, event, id, events) => {
       for (const record of event.instances ?? []) if (record.node === node) readRecord(index, record)
       if (isCrash(event)) interrupt(index, event, 'crashed', [...index.open.keys()])
@@ -86,12 +85,12 @@ function interrupt(
   }
 }
 
-function add({ changes, lives, ends, moves, open }: InstanceIndex, change: InstanceChange): void {
-  const { t, instance, kind, previous, state, isEnd } = change
+function add({ changes, lives, ends, all, open }: InstanceIndex, change: InstanceChange): void {
+  const { t, instance, isEnd } = change
   const earlier = changes.get(instance)
   if (earlier) earlier.push(change)
   else changes.set(instance, [change])
-  if (kind === 'moved' && state !== previous) moves.push(change)
+  all.push(change)
   let life = open.get(instance)
   if (!life) {
     life = { instance, start: t, end: Number.POSITIVE_INFINITY }
@@ -110,6 +109,17 @@ const countUntil = (changes: readonly InstanceChange[], t: number): number =>
 /** Returns the last of the changes up to and including `t` (µs). */
 export function changeAt(changes: readonly InstanceChange[] | undefined, t: number): InstanceChange | undefined {
   return changes?.[countUntil(changes, t) - 1]
+}
+
+/** Returns the last change from one state to another, up to and including `t` (µs). */
+export function lastMove({ all }: InstanceIndex, t: number): InstanceChange | undefined {
+  return all.findLast((change) => change.t <= t && change.kind === 'moved' && change.state !== change.previous)
+}
+
+/** True if a change is the last of its instant, and no other instance of the node has a change then. */
+export function sumsUpInstant({ all }: InstanceIndex, change: InstanceChange): boolean {
+  const together = all.slice(countUntil(all, change.t - 1), countUntil(all, change.t))
+  return together.at(-1) === change && together.every(({ instance }) => instance === change.instance)
 }
 
 /** Returns the instances that have started and not ended at `t` (µs), oldest first. */

@@ -10,12 +10,14 @@ import { useWording } from '../../../display/narration/useWording.ts'
 import { useFrame } from '../../../display/playback/useFrame.ts'
 import { useText, useTexts } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'
-import { changeAt, type InstanceChange, indexInstances } from '../indexes/instances.ts'
+import { changeAt, type InstanceChange, indexInstances, sumsUpInstant } from '../indexes/instances.ts'
 import { useTraceIndex } from '../indexes/useTraceIndex.ts'
 import type { InspectorProps } from '../props.ts'
 import { InstancePicker } from './InstancePicker.tsx'
 import { InstanceTransition } from './InstanceTransition.tsx'
 import type { LiveChart } from './liveChart.ts'
+import { NoStateNote, type NoStateReason } from './NoStateNote.tsx'
+import css from './Statechart.module.css'
 import { useChartOfRun } from './useChartOfRun.ts'
 import { useShownInstance } from './useShownInstance.ts'
 import { useSteps } from './useSteps.ts'
@@ -67,25 +69,34 @@ export function InstanceSection({ pattern, run, spec, role, instances, children 
     highlighted,
     taken,
     steps,
-    note: change?.state ? undefined : reasonForNoState(change),
     picker: shown !== undefined && (
       <InstancePicker index={index} shown={shown} nameOf={nameOf} describeState={describeState} onPick={follow} />
     ),
-    caption: change && (
-      <InstanceTransition
-        pattern={pattern}
-        spec={spec}
-        role={role}
-        change={change}
-        arrows={arrows}
-        labeller={labeller}
-        titleOf={titleOf}
-      />
+    caption: (
+      <>
+        {!change?.state && (
+          <p className={css.noState}>
+            <NoStateNote reason={reasonForNoState(change)} />
+          </p>
+        )}
+        {change && (
+          <InstanceTransition
+            hasCaption={change.state === null || sumsUpInstant(index, change)}
+            pattern={pattern}
+            spec={spec}
+            role={role}
+            change={change}
+            arrows={arrows}
+            labeller={labeller}
+            titleOf={titleOf}
+          />
+        )}
+      </>
     ),
   })
 }
 
-function reasonForNoState(change: InstanceChange | undefined): NonNullable<LiveChart['note']> {
+function reasonForNoState(change: InstanceChange | undefined): NoStateReason {
   if (change) return change.kind === 'lost' ? 'lost' : 'crashed'
   return recording().events.start > 0 ? 'notLoaded' : 'notStarted'
 }

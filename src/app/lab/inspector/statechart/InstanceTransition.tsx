@@ -22,6 +22,8 @@ interface Props extends Pick<InspectorProps, 'pattern'> {
   readonly change: InstanceChange
   /** The arrows that it took. */
   readonly arrows: readonly Arrow[]
+  /** False if the node's caption at that instant may be about something else. */
+  readonly hasCaption: boolean
   readonly labeller: Labeller
   readonly titleOf: (state: string) => string
 }
@@ -33,15 +35,16 @@ export function InstanceTransition(props: Props) {
   const { t, kind, previous, state } = change
   const cause = eventAt(recording().events, change.cause)
   const target = state === null ? details.noState[kind === 'lost' ? 'lost' : 'crashed'] : titleOf(state)
+  const stays = previous === state && arrows.every(({ transitions }) => transitions.every(({ reenters }) => !reenters))
   const trigger = isOwnCause(props, cause)
     ? describeTrigger(cause, actionsOf(spec, role), pattern.messages, wording)
     : ''
   return (
     <TransitionLines
-      node={spec.id}
+      captionOf={props.hasCaption ? spec.id : undefined}
       t={t}
       cause={cause}
-      change={previous === null ? target : details.change(titleOf(previous), target)}
+      change={previous === null || stays ? target : details.change(titleOf(previous), target)}
       words={arrows.map(labeller.words)}
       explanation={kind === 'recovered' ? details.recovered : trigger}
     />

@@ -55,7 +55,7 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
     .join(' ')
   return (
     <TransitionLines
-      node={spec.id}
+      captionOf={spec.id}
       t={stateChange.t}
       cause={cause}
       change={change}

@@ -1,15 +1,14 @@
 import { useTexts } from '../../../ui/i18n/messages.ts'
-import { detailTexts } from '../detailTexts.ts'
-import type { LiveChart } from './liveChart.ts'
+import { type DetailTexts, detailTexts } from '../detailTexts.ts'
 import css from './Statechart.module.css'
 
+export type NoStateReason = keyof DetailTexts['notes']
+
 /** Says why no state is lit. */
-export function NoStateNote({ note }: Pick<LiveChart, 'note'>) {
-  const { notes } = useTexts(detailTexts)
-  if (!note) return null
+export function NoStateNote({ reason }: { readonly reason: NoStateReason }) {
   return (
-    <span className={css.noStateNote} data-fault={note === 'crashed' || note === 'lost'}>
-      {notes[note]}
+    <span className={css.noStateNote} data-fault={reason === 'crashed' || reason === 'lost'}>
+      {useTexts(detailTexts).notes[reason]}
     </span>
   )
 }

@@ -25,9 +25,7 @@ export function StatechartDialog({ live, chartProps, switcher, onClose }: Props)
     <Dialog title={live.name} width="window" onClose={onClose}>
       <div className={css.layout} data-projected={isProjected}>
         <ChartPlayer steps={live.steps} />
-        <ZoomableChart {...chartProps}>
-          <NoStateNote note={live.note} />
-        </ZoomableChart>
+        <ZoomableChart {...chartProps}>{live.isCrashed && <NoStateNote reason="crashed" />}</ZoomableChart>
         <div className={css.side}>
           <div className={css.choices}>
             {switcher}

@@ -25,7 +25,7 @@ export function StatechartFigure({ live }: { readonly live: LiveChart }) {
     <figure className={css.figure} aria-label={name}>
       <div className={css.top}>
         <h4>{heading}</h4>
-        <NoStateNote note={live.note} />
+        {live.isCrashed && <NoStateNote reason="crashed" />}
         <IconButton
           icon="enlarge"
           size={16}

@@ -42,7 +42,6 @@ export function StatechartSection({ pattern, run, spec, role, machine, node, eve
   const last = useLastTransition(chart, stepped ?? lastStateChange(index, eventCount))
   const state = stepped ? (stepped.state ?? '') : node.state
   const active = useMemo(() => activeStates(chart, state), [chart, state])
-  const isCrashed = stepped ? stepped.state === null : node.status === 'crashed'
   const coverage = useCoverage(pattern.card.id, spec.role, wholeChart, t)
   return children({
     ...drawing,
@@ -53,7 +52,7 @@ export function StatechartSection({ pattern, run, spec, role, machine, node, eve
     taken: last.taken,
     coverage,
     steps,
-    note: isCrashed ? 'crashed' : undefined,
+    isCrashed: stepped ? stepped.state === null : node.status === 'crashed',
     caption: <LastTransition pattern={pattern} spec={spec} role={role} chart={chart} labeller={labeller} last={last} />,
   })
 }

@@ -10,7 +10,8 @@ import { detailTexts } from '../detailTexts.ts'
 import css from './Statechart.module.css'
 
 interface Props {
-  readonly node: string
+  /** The node whose caption at that instant is about this transition, or undefined if it may be about another. */
+  readonly captionOf: string | undefined
   /** In µs. */
   readonly t: number
   readonly cause: TraceEvent | undefined
@@ -20,11 +21,13 @@ interface Props {
   readonly explanation: string
 }
 
-export function TransitionLines({ node, t, cause, change, words, explanation }: Props) {
+export function TransitionLines({ captionOf: node, t, cause, change, words, explanation }: Props) {
   const { language } = useMessages()
   const details = useTexts(detailTexts)
   // A write to disk can come between a trigger and the event that reveals its transition.
-  const caption = useAtPlayhead(() => nodeCaptionAt(node, t) ?? (cause && nodeCaptionAt(node, cause.t)))
+  const caption = useAtPlayhead(() =>
+    node === undefined ? undefined : (nodeCaptionAt(node, t) ?? (cause && nodeCaptionAt(node, cause.t))),
+  )
   const told = words.filter((text) => text !== '').join(' · ')
   return (
     <div className={css.caption}>

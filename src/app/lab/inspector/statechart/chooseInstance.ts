@@ -1,6 +1,6 @@
 // Decides which instance a chart shows. It stays on one, so that a class can follow it.
 import type { InstanceId } from '../../../../sim/trace.ts'
-import { changeAt, type InstanceIndex, listFinished, listUnfinished } from '../indexes/instances.ts'
+import { changeAt, type InstanceIndex, lastMove, listFinished, listUnfinished } from '../indexes/instances.ts'
 
 export interface Moment {
   /** The playhead, in µs. */
@@ -40,6 +40,6 @@ export function chooseInstance(candidates: Candidates, now: Moment, before?: Cho
 
 /** Before any instance has started, it returns the first that will, so that the user can step to it. */
 function findTopical({ index, isEndless }: Candidates, t: number): InstanceId | undefined {
-  const lastMoved = isEndless ? changeAt(index.moves, t)?.instance : undefined
+  const lastMoved = isEndless ? lastMove(index, t)?.instance : undefined
   return lastMoved ?? listUnfinished(index, t)[0] ?? listFinished(index, t, 1)[0] ?? index.lives[0]?.instance
 }

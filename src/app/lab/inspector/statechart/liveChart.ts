@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import type { StatechartProps } from '../../../../view/statechart/Statechart.tsx'
-import type { DetailTexts } from '../detailTexts.ts'
 import type { CoverageView } from './useCoverage.ts'
 import type { Steps } from './useSteps.ts'
 
@@ -14,8 +13,8 @@ export interface LiveChart extends Pick<StatechartProps, 'chart' | 'labeller' | 
   readonly coverage?: CoverageView
   /** The transitions that the dialog steps to. */
   readonly steps: Steps
-  /** Why no state is lit, if none is. */
-  readonly note: keyof DetailTexts['notes'] | undefined
+  /** A crashed node is in no state. The chart of an instance says so in its caption instead. */
+  readonly isCrashed?: boolean
   /** For the chart of an instance: lets the user choose another. */
   readonly picker?: ReactNode
   /** Tells the last transition, next to the drawing. */
