@@ -1,11 +1,12 @@
 // A queue stores each message on disk before it acknowledges it, and leases it to workers by the rules of Amazon SQS
-// (see messageLeases.ts). Those rules are applied to one message at a time, so that a backlog is never copied.
+// (see messageLeases.ts).
 // Simplified: replicas are independent partitions, and nothing reads the dead letters.
 
 import {
-  findByReceipt,
+  isExhausted,
+  isLatestReceipt,
   type LeasedMessage,
-  leaseNext,
+  leaseTo,
   releaseLease,
 } from '../../pattern-parts/algorithms/messageLeases.ts'
 import type { NodeInput } from '../../sim/model.ts'
@@ -83,9 +84,8 @@ function deliverAll(turn: QueueTurn): void {
     const [consumer] = data.consumers
     if (!oldest || !consumer) return
     update(turn, { visible: data.visible.shift() })
-    const { leased } = leaseNext([oldest], consumer.node, component.maxDeliveries)
-    if (leased) deliver(turn, leased, consumer.node)
-    else setAside(turn, oldest)
+    if (isExhausted(oldest, component.maxDeliveries)) setAside(turn, oldest)
+    else deliver(turn, leaseTo(oldest, consumer.node), consumer.node)
   }
 }
 
@@ -124,8 +124,8 @@ function startLease(turn: QueueTurn, id: number): void {
 
 function endLease(turn: QueueTurn, { about: id }: Signal<'lease', { readonly about: number }>): void {
   const { visible, leased } = turn.state.data
-  const [released] = releaseLease([leased.get(id) as StoredMessage], id)
-  update(turn, { visible: visible.set(id, released as StoredMessage), leased: leased.delete(id) })
+  const released = releaseLease(leased.get(id) as StoredMessage)
+  update(turn, { visible: visible.set(id, released), leased: leased.delete(id) })
   deliverAll(turn)
 }
 
@@ -143,7 +143,7 @@ function onReply(turn: QueueTurn, { from, message: reply }: Received<DeliveryRep
   const { visible, leased } = turn.state.data
   const id = reply.message
   const message = leased.get(id) ?? visible.get(id)
-  if (reply.type === 'ack' && message && findByReceipt([message], id, reply.receipt)) {
+  if (reply.type === 'ack' && message && isLatestReceipt(message, reply.receipt)) {
     update(turn, { visible: visible.delete(id), leased: leased.delete(id) })
     turn.cancelTimer(leaseTimer(id))
     turn.erase(nameOf('message', id))

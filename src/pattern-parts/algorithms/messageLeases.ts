@@ -1,7 +1,7 @@
-// A queue whose messages are leased to consumers and kept until they are acknowledged, as an immutable value. It
-// follows the Amazon SQS API: ReceiveMessage, RedrivePolicy (`maxReceiveCount`) and DeleteMessage (only the latest
+// The rules for a message that is leased to consumers and kept until it is acknowledged. They
+// follow the Amazon SQS API: ReceiveMessage, RedrivePolicy (`maxReceiveCount`) and DeleteMessage (only the latest
 // receipt is valid, and it stays valid after the lease expires, until the message is received again).
-// Simplified: a consumer always gets the first visible message, whereas a standard SQS queue is only roughly ordered.
+// Simplified: our queues offer their oldest visible message first, whereas a standard SQS queue is only roughly ordered.
 
 export type LeasedMessage = {
   readonly id: number
@@ -11,46 +11,21 @@ export type LeasedMessage = {
   readonly holder: string | null
 }
 
-interface LeaseResult<Item> {
-  /** The queue afterwards, in its original order. */
-  readonly remaining: readonly Item[]
-  /** The message that was leased. Absent if no message was available. */
-  readonly leased?: Item
-  /**
-   * The visible messages ahead of the leased one that had reached `maxReceiveCount` (all visible messages, if none was
-   * leased). They have been removed from the queue.
-   */
-  readonly deadLetters: readonly Item[]
+/** True if the next consumer must not get the message, which goes to the dead letters instead. */
+export function isExhausted({ received }: LeasedMessage, maxReceiveCount = Number.POSITIVE_INFINITY): boolean {
+  return received >= maxReceiveCount
 }
 
-/** Leases the first visible message to `holder`. */
-export function leaseNext<Item extends LeasedMessage>(
-  queue: readonly Item[],
-  holder: string,
-  maxReceiveCount = Number.POSITIVE_INFINITY,
-): LeaseResult<Item> {
-  const first = queue.find((message) => message.holder === null && message.received < maxReceiveCount)
-  const ahead = first ? queue.slice(0, queue.indexOf(first)) : queue
-  // A visible message can only have been skipped because it has reached `maxReceiveCount`.
-  const deadLetters = ahead.filter((message) => message.holder === null)
-  const remaining = queue.filter((message) => !deadLetters.includes(message))
-  if (!first) return { remaining, deadLetters }
-  const leased = { ...first, received: first.received + 1, holder }
-  return { remaining: remaining.map((message) => (message === first ? leased : message)), leased, deadLetters }
+export function leaseTo<Item extends LeasedMessage>(message: Item, holder: string): Item {
+  return { ...message, received: message.received + 1, holder }
 }
 
-/**
- * Returns the message that a receipt refers to, or undefined if it has been deleted or leased again since that receipt.
- */
-export function findByReceipt<Item extends LeasedMessage>(
-  queue: readonly Item[],
-  id: number,
-  receipt: number,
-): Item | undefined {
-  return queue.find((message) => message.id === id && message.received === receipt)
+/** False if the message has been leased again since that receipt. */
+export function isLatestReceipt({ received }: LeasedMessage, receipt: number): boolean {
+  return received === receipt
 }
 
-/** Makes the message visible again, at its original position. */
-export function releaseLease<Item extends LeasedMessage>(queue: readonly Item[], id: number): readonly Item[] {
-  return queue.map((message) => (message.id === id ? { ...message, holder: null } : message))
+/** Makes the message visible again. */
+export function releaseLease<Item extends LeasedMessage>(message: Item): Item {
+  return { ...message, holder: null }
 }

@@ -16,7 +16,7 @@ async function enlarge(page: Page, hash: string, node: string, language: Languag
   await lab.open(hash)
   await lab.node(node).press('Enter')
   await lab.inspector.getByRole('button', { name: texts.enlarge }).first().click()
-  const drawing = lab.dialog.getByRole('region', { name: /^(Statechart|Diagramme|Saga)/ })
+  const drawing = lab.dialog.getByRole('region', { name: /^(Statechart|Diagramme|Saga|Message)/ })
   return {
     ...lab,
     drawing,
@@ -37,6 +37,7 @@ for (const language of sample(['fr', 'en'] as const))
       ['two-phase-commit', 'coordinator', 5],
       ['two-phase-commit', 'p1', 4],
       ['saga', 'orchestrator', 5],
+      ['message-queue', 'queue', 4],
     ] as const)
       test(`${pattern} shows every state of ${node} without scrolling`, async ({ page }) => {
         const { drawing } = await enlarge(page, `#/${pattern}?until=2s&at=1s`, node, language)
@@ -144,6 +145,19 @@ test('the steps follow the saga that was picked', async ({ page }) => {
   await expect(dialog).toHaveAccessibleName('Saga #2')
   await expect(current).toHaveAccessibleName(/^completed/)
   await expect(next).toBeDisabled()
+})
+
+test('a message’s chart tells a timeout, a redelivery and an ack that comes too late', async ({ page }) => {
+  const { dialog, taken, next } = await enlarge(page, '#/message-queue?situation=longer-than-the-lease&at=20s', 'queue')
+  const told = dialog.locator('[aria-live]')
+  await expect(dialog).toHaveAccessibleName('Message 1')
+  await next.click()
+  await expect(told).toContainText(/hidden → visible.*the visibility timeout expires$/)
+  await next.click()
+  await expect(told).toContainText(/visible → delivered, hidden.*to a worker$/)
+  await next.click()
+  await expect(told).toContainText(/is ignored\s*on an acknowledgement from Worker 1$/)
+  await expect(taken).toHaveText(/^an ack/)
 })
 
 test('the chart opens on the user’s own saga, and says when a crash has lost it', async ({ page }) => {

@@ -8,5 +8,11 @@ export const coverage: TestCoverage = {
       interventions: ['drop 50% on producer--* from 500ms'],
       untilMs: 2000,
     },
+    {
+      reaches: { queueInstance: ['visible: on delete [latestReceipt] -> deleted'] },
+      parameters: { consumers: 1, requestRate: 0, serviceTime: 4000, jitter: 0 },
+      interventions: ['ask producer send at 0s'],
+      untilMs: 4500,
+    },
   ],
 }

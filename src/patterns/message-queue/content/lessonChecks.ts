@@ -1,6 +1,7 @@
 // What the lesson says about its figures and about the runs that its answers link to, and what “Show me” answers.
-import type { AnswerChecks, FigureChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { AnswerChecks, FigureChecks, LinkChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { openInstancesAt } from '../../../pattern-parts/testing/instances.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import { activityFold, latestReceipt, timesProcessed } from '../picture/activity.ts'
@@ -82,4 +83,8 @@ export const showMeChecks: ShowMeChecks = {
       holds: (end) => firstProcessed(end) === 0 && end.claims['not-lost']?.verdict === 'violated',
     },
   ],
+}
+
+export const linkChecks: LinkChecks = {
+  'open the run at its first delivery': (now) => String(openInstancesAt(now, 'queue')) === '1: hidden',
 }

@@ -7,6 +7,7 @@ import type { QueueSettings } from '../parameters.ts'
 import { consumerFields, consumerMachine } from '../protocol/consumer.ts'
 import { queueFields, queueMachine } from '../protocol/queue.ts'
 import type { QueueTrace } from '../protocol/trace.ts'
+import { messageInstances } from './messageChart.ts'
 
 const producer: Role = {
   ...createClientRole<QueueSettings, QueueTrace>({
@@ -28,6 +29,7 @@ const queue = defineRole({
   title: { en: 'Queue', fr: 'File de messages' },
   kind: 'broker',
   machine: queueMachine,
+  instances: messageInstances,
   possible: ({ acknowledge }) => ({ allInFlight: acknowledge === true }),
   usesDisk: true,
   syncMs: 0,

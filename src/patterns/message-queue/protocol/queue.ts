@@ -1,4 +1,4 @@
-// The queue keeps each message until a consumer acknowledges it, by the rules of Amazon SQS (see messageLeases.ts).
+// The queue keeps each message until a consumer acknowledges it. The life of a message is in messageMachine.ts.
 // Consumers use long polling (`WaitTimeSeconds`, at most 20 s in SQS). A full queue rejects new messages, and delivered
 // messages do not count towards its length (RabbitMQ's `x-max-length` with `x-overflow=reject-publish`). Without
 // acknowledgements, a message is deleted on delivery (RabbitMQ's automatic acknowledgement mode).
@@ -6,19 +6,15 @@
 // by its operation's id, so a network duplicate is ignored while the original is stored. Nothing reads the dead
 // letters.
 
-import {
-  findByReceipt,
-  type LeasedMessage,
-  leaseNext,
-  releaseLease,
-} from '../../../pattern-parts/algorithms/messageLeases.ts'
+import { type LeasedMessage, leaseTo, releaseLease } from '../../../pattern-parts/algorithms/messageLeases.ts'
 import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
 import { type Effect, erase, SYNC } from '../../../pattern-parts/node/effects.ts'
-import { type HandlerResult, reduceEach, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { type HandlerResult, inOrder, reduceEach, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
 import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received } from '../../../sim/node.ts'
 import type { QueueSettings } from '../parameters.ts'
+import { type MessageEvent, messageChart } from './messageMachine.ts'
 import type { ConsumerMessage, SendRequest } from './messages.ts'
 import { keyOf } from './names.ts'
 import { cancelTimer, type QueueTimer, send, startTimer } from './trace.ts'
@@ -62,30 +58,41 @@ const remove = ({ id }: StoredMessage) => [cancelTimer('lease', id), erase(keyOf
 const startLease = ({ visibilityTimeout }: QueueSettings, id: number) => startTimer(visibilityTimeout, 'lease', id)
 const messageIds = (messages: readonly StoredMessage[]): readonly number[] => messages.map(({ id }) => id)
 const isWaiting = ({ holder }: StoredMessage) => holder === null
+const stateOf = (message: StoredMessage) => (isWaiting(message) ? 'visible' : 'hidden')
 
-function deliver(
-  { settings, messages, setAside, polls }: QueueContext,
-  { from, request }: Poll,
-): HandlerResult<QueueContext> {
-  const maxDeliveries = settings.deadLetterQueue ? settings.maxReceiveCount : undefined
-  const { remaining, leased: delivered, deadLetters: exhausted } = leaseNext(messages, from, maxDeliveries)
-  const dead = exhausted.map((entry) => ({ ...entry, isSetAside: true }))
-  const update = { messages: remaining, setAside: dead.length > 0 ? [...setAside, ...messageIds(dead)] : setAside }
-  if (!delivered) return { update, effects: dead.length > 0 ? [...dead.map(save), SYNC] : [] }
-  const needsAck = settings.acknowledge
-  const { id: message, received: receipt, poison } = delivered
+const step = ({ settings }: QueueContext, message: StoredMessage, event: MessageEvent) =>
+  messageChart.step(message.id, stateOf(message), { message, settings }, event)
+
+/** Returns the messages with one of them replaced, or removed. A message keeps its place in the queue. */
+function replace({ messages }: QueueContext, message: StoredMessage, ...replacement: readonly StoredMessage[]) {
+  return messages.toSpliced(messages.indexOf(message), 1, ...replacement)
+}
+
+/** Offers the visible messages to a consumer, oldest first, until one is delivered. `isAfterWrite` if some were set aside. */
+function deliver(queue: QueueContext, poll: Poll, isAfterWrite = false): HandlerResult<QueueContext> {
+  const oldest = queue.messages.find(isWaiting)
+  if (!oldest) return { effects: isAfterWrite ? [SYNC] : [] }
+  const { id, poison } = oldest
+  const { state, records } = step(queue, oldest, { type: 'offer' })
+  if (state === 'deadLetter') {
+    const update = { messages: replace(queue, oldest), setAside: [...queue.setAside, id] }
+    const effects = [save({ ...oldest, isSetAside: true }), ...records]
+    return inOrder(queue, { update, effects }, (latest) => deliver(latest, poll, true))
+  }
+  const { from, request } = poll
+  const leased = leaseTo(oldest, from)
+  const { received: receipt } = leased
   return {
     update: {
-      ...update,
-      messages: needsAck ? remaining : remaining.filter((entry) => entry !== delivered),
-      polls: polls.filter((entry) => entry.from !== from),
+      messages: state === 'hidden' ? replace(queue, oldest, leased) : replace(queue, oldest),
+      polls: queue.polls.filter((entry) => entry.from !== from),
     },
     effects: [
-      ...dead.map(save),
-      ...(needsAck ? [save(delivered), startLease(settings, message)] : remove(delivered)),
+      ...(state === 'hidden' ? [save(leased), startLease(queue.settings, id)] : remove(leased)),
       SYNC,
       cancelTimer('wait', from),
-      send(from, { type: 'message', request, message, receipt, redelivered: receipt > 1, poison }),
+      send(from, { type: 'message', request, message: id, receipt, redelivered: receipt > 1, poison }),
+      ...records,
     ],
   }
 }
@@ -101,6 +108,23 @@ function dispatch(
   return { update: delivered.update ?? update, effects: [...effects, ...(delivered.effects ?? [])] }
 }
 
+/** Passes a consumer's answer, or the end of a visibility timeout, to the chart of its message. */
+function advance(queue: QueueContext, id: number, event: MessageEvent): HandlerResult<QueueContext> {
+  const message = queue.messages.find((entry) => entry.id === id)
+  if (!message) return {}
+  const { state, actions, records } = step(queue, message, event)
+  if (state === 'deleted')
+    return { update: { messages: replace(queue, message) }, effects: [...remove(message), ...records] }
+  if (state !== stateOf(message))
+    return dispatch(
+      queue,
+      { messages: replace(queue, message, releaseLease(message)) },
+      cancelTimer('lease', id),
+      ...records,
+    )
+  return { effects: actions.includes('restartLease') ? [startLease(queue.settings, id), ...records] : records }
+}
+
 function enqueue(queue: QueueContext, { from, message }: Received<SendRequest>): HandlerResult<QueueContext> {
   const { settings, messages, setAside } = queue
   const { call, poison } = message
@@ -108,7 +132,7 @@ function enqueue(queue: QueueContext, { from, message }: Received<SendRequest>):
   if (messages.some(({ id }) => id === call) || setAside.includes(call)) return { effects: [sent] }
   if (messages.filter(isWaiting).length >= settings.queueSize) return { effects: [send(from, { type: 'full', call })] }
   const entry = { id: call, poison: poison === true, received: 0, holder: null, isSetAside: false }
-  return dispatch(queue, { messages: [...messages, entry] }, save(entry), SYNC, sent)
+  return dispatch(queue, { messages: [...messages, entry] }, save(entry), SYNC, sent, messageChart.start(call, call))
 }
 
 function start({ settings, disk }: NodeInput<QueueSettings>): QueueContext {
@@ -126,25 +150,21 @@ export const queueMachine = reducerMachine<QueueContext, Event, QueueSettings>({
   start,
   // The queue does not know how much of each lease was left before a crash, so it restarts them all.
   // Simplified: the end of a lease is not saved, so a message that was waiting for a redelivery is hidden again too.
-  onStart: ({ settings, messages }) =>
-    messages.filter((entry) => !isWaiting(entry)).map(({ id }) => startLease(settings, id)),
+  onStart: ({ settings, messages, setAside }) => [
+    ...messages.map((message) => messageChart.recover(message.id, stateOf(message))),
+    ...setAside.map((id) => messageChart.recover(id, 'deadLetter')),
+    ...messages.filter((entry) => !isWaiting(entry)).map(({ id }) => startLease(settings, id)),
+  ],
   on: {
     send: enqueue,
     receive: (queue, { from, message: { request } }) => {
       const others = queue.polls.filter((entry) => entry.from !== from)
       return dispatch(queue, { polls: [...others, { from, request }] }, startTimer(LONG_POLL_MS, 'wait', from))
     },
-    delete: ({ messages }, { message: { message: id, receipt } }) => {
-      const done = findByReceipt(messages, id, receipt)
-      return done ? { update: { messages: messages.filter((entry) => entry !== done) }, effects: remove(done) } : {}
-    },
-    release: (queue, { message: { message: id, receipt } }) =>
-      findByReceipt(queue.messages, id, receipt)
-        ? dispatch(queue, { messages: releaseLease(queue.messages, id) }, cancelTimer('lease', id))
-        : {},
-    extend: ({ settings, messages }, { message: { message: id, receipt } }) =>
-      findByReceipt(messages, id, receipt)?.holder ? { effects: [startLease(settings, id)] } : {},
-    lease: (queue, { about }) => dispatch(queue, { messages: releaseLease(queue.messages, about) }),
+    delete: (queue, { message }) => advance(queue, message.message, message),
+    release: (queue, { message }) => advance(queue, message.message, message),
+    extend: (queue, { message }) => advance(queue, message.message, message),
+    lease: (queue, { about }) => advance(queue, about, { type: 'expire' }),
     wait: ({ polls }, { about }) => {
       const expired = polls.filter(({ from }) => from === about)
       return {
