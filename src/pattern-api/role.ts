@@ -117,6 +117,8 @@ export interface Instances extends ChartDisplay {
   readonly machine: AnyStateMachine
   /** Returns an instance's display name. Default: its title and its id, as in “Saga #2”. */
   name?(id: InstanceId, nodes: Pick<Wording, 'nameOf' | 'sentenceNameOf'>): LocalizedText
+  /** Other roles whose menu offers this chart on the projector, for a node that the picture may leave out. */
+  readonly opensFrom?: readonly string[]
   /** By event, the types of the messages that it stands for. Default: the type with the event's own name. */
   readonly causes?: Readonly<Record<string, readonly string[]>>
 }

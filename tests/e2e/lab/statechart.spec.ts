@@ -236,6 +236,19 @@ test('the projector shows a saga first, and can switch to its orchestrator', asy
   await expect(current).toHaveAccessibleName(/^idle/)
 })
 
+test('a consumer’s menu opens the chart of its group, whose controller is not in the picture', async ({ page }) => {
+  const { dialog } = labOf(page)
+  await startWhatIf(page, 'partitioned-log?story=one-consumer-too-many&step=spare-takes-over')
+  await page.keyboard.press('End')
+  await page
+    .getByRole('main')
+    .getByRole('button', { name: /^Consumer 1/ })
+    .press('Enter')
+  await page.getByRole('menuitem', { name: 'Statechart of the controller' }).press('Enter')
+  await expect(dialog).toHaveAccessibleName('Group A')
+  await expect(dialog.getByRole('button', { name: /current state/ })).toHaveAccessibleName(/^stable/)
+})
+
 test('two transitions of one instant each get their step, in both directions', async ({ page }) => {
   const { told, current } = await projectChart(page, FENCING, /^Server A, /)
   await expect(told).toContainText('fenced off → follower')

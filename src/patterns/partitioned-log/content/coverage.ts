@@ -14,5 +14,12 @@ export const coverage: TestCoverage = {
       interventions: ['crash b1 at 100ms', 'cut b1--controller from 100ms', 'restart b1 at 200ms'],
       untilMs: 1000,
     },
+    // A member crashes while the group is waiting for it to rejoin.
+    {
+      reaches: { controllerInstance: ['PreparingRebalance: on sessionExpired'] },
+      parameters: { consumers: 3, groups: 1, requestRate: 0 },
+      interventions: ['crash c2 at 1s', 'do c3 leave at 1s'],
+      untilMs: 5000,
+    },
   ],
 }

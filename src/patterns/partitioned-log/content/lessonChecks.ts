@@ -1,7 +1,8 @@
 // What the lesson says about its figures and about the runs that its answers link to, and what “Show me” answers.
 
-import type { AnswerChecks, FigureChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { AnswerChecks, FigureChecks, LinkChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { openInstancesAt } from '../../../pattern-parts/testing/instances.ts'
 import { activityFold } from '../picture/activity.ts'
 import { brokerFields, leaderLogIn } from '../protocol/broker/fields.ts'
 import { consumerFields } from '../protocol/consumer/consumer.ts'
@@ -120,4 +121,9 @@ export const showMeChecks: ShowMeChecks<LogTrace> = {
     { says: 'Group A', holds: (end, unedited) => lagOf(end, 'g1') >= lagOf(unedited, 'g1') + 8 },
     { says: 'Group B keeps reading', holds: (end) => lagOf(end, 'g2') <= 5 },
   ],
+}
+
+export const linkChecks: LinkChecks = {
+  'Open a run just after a consumer’s crash': (now) =>
+    now.nodes.c2?.status === 'crashed' && String(openInstancesAt(now, 'controller')) === 'g1: Stable',
 }

@@ -10,6 +10,7 @@ import { databaseFields, databaseMachine } from '../protocol/consumer/database.t
 import { controllerMachine } from '../protocol/controller/controller.ts'
 import { clusterFields, groupFields } from '../protocol/controller/fields.ts'
 import { producerFields, producerMachine } from '../protocol/producer/producer.ts'
+import { GROUP_NAMES, groupInstances } from './groupChart.ts'
 import { groupName } from './names.ts'
 
 const PARTITIONS_MAX = 24
@@ -146,14 +147,14 @@ const controller = defineRole({
   title: { en: 'Controller', fr: 'Contrôleur' },
   kind: 'coordinator',
   machine: controllerMachine,
+  instances: groupInstances,
   usesDisk: true,
   actions: { electPreferred: { en: 'Elect preferred leaders', fr: 'Élire les leaders préférés' } },
   show: (context) => merge(clusterFields.show(context), groupFields.show(context)),
   states: { active: { title: { en: 'active', fr: 'actif' }, tone: 'calm' } },
   fields: {
     brokers: { en: 'Live brokers', fr: 'Brokers en service' },
-    g1: { en: 'Group A', fr: 'Groupe A' },
-    g2: { en: 'Group B', fr: 'Groupe B' },
+    ...GROUP_NAMES,
     ...perPartition(),
   },
   messages: {

@@ -35,7 +35,7 @@ import {
   messageItems,
   nextMessageItems,
 } from './items.ts'
-import { chartItem, hostGroups, nodeGroups } from './nodeMenu.ts'
+import { chartItems, hostGroups, nodeGroups } from './nodeMenu.ts'
 import { chooseShortlist, shorten } from './shortlist.ts'
 import { stageActionTexts } from './texts.ts'
 
@@ -57,12 +57,12 @@ export function buildMenu(target: Selection | null, context: MenuContext): MenuC
   const ownKinds = target.kind === 'message' ? MESSAGE_FAULTS : pattern.usualFaults
   const shortlist = chooseShortlist(items, challenge?.limits.kinds ?? ownKinds ?? [])
   const refusal = challenge && shortlist.length === 0 ? refusalItem(challenge, target, context) : null
-  const chart = target.kind === 'node' ? chartItem(target.id, context) : null
-  if (shortlist.length === 0) return { title, note, shortlist, groups: tidy([[refusal], ...groups, [chart]]) }
+  const charts = target.kind === 'node' ? chartItems(target.id, context) : []
+  if (shortlist.length === 0) return { title, note, shortlist, groups: tidy([[refusal], ...groups, charts]) }
   return {
     title,
     note,
-    shortlist: [...shortlist.map((item) => shorten(item, m.language)), ...(chart ? [chart] : [])],
+    shortlist: [...shortlist.map((item) => shorten(item, m.language)), ...charts],
     groups: tidy(groups, shortlist),
   }
 }

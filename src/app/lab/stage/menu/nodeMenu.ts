@@ -76,21 +76,23 @@ export function nodeGroups(id: string, menuContext: MenuContext): ItemGroups {
   ]
 }
 
-/** Returns the item that opens a node's statechart on the projector, which has no inspector. */
-export function chartItem(id: string, { m, pattern, topology, wording, side, inspect }: MenuContext): StageItem | null {
-  const role = pattern.roles[topology.nodes.find((node) => node.id === id)?.role ?? '']
+/** Returns the items that open statecharts from a node on the projector, which has no inspector. Its own comes first. */
+export function chartItems(id: string, { m, pattern, topology, wording, side, inspect }: MenuContext): StageItem[] {
+  const own = topology.nodes.find((node) => node.id === id)
+  const role = own && pattern.roles[own.role]
   // A chart follows only the open run.
-  if (!screenHas('slides') || side !== openSide || !role || !hasStatechart(role.machine)) return null
+  if (!screenHas('slides') || side !== openSide || !role) return []
+  const others = topology.nodes.filter((node) => pattern.roles[node.role]?.instances?.opensFrom?.includes(own.role))
   const { statechart, statechartOf } = stageActionTexts(m)
-  return {
+  return [...(hasStatechart(role.machine) ? [own] : []), ...others].map((node) => ({
     icon: 'branch',
-    title: statechart,
-    ariaLabel: statechartOf(wording.sentenceNameOf(id)),
+    title: node === own ? statechart : statechartOf(wording.sentenceNameOf(node.id)),
+    ariaLabel: statechartOf(wording.sentenceNameOf(node.id)),
     onSelect: () => {
-      inspect({ kind: 'node', id })
+      inspect({ kind: 'node', id: node.id })
       openDialog('statechart')
     },
-  }
+  }))
 }
 
 export function hostGroups(id: string, nodes: readonly string[], menuContext: MenuContext): ItemGroups {

@@ -14,13 +14,13 @@ import { alterPartition, type Cluster, electPreferredLeaders, fenceBroker, regis
 import { CLUSTER_KEY, type ControllerContext, clusterRecord, type Result, startController } from './context.ts'
 import {
   commitOffsets,
+  endInitialDelay,
+  expireMembers,
   handleMemberHeartbeat,
   joinGroup,
   leaveGroup,
-  rebalanceIfReady,
-  startGroups,
+  recordGroups,
 } from './coordinator.ts'
-import { expire } from './groups.ts'
 
 type ControllerEvent = Received<ToController> | Signal<'heartbeat'> | Signal<'electPreferred'> | Signal<'rebalance'>
 
@@ -91,7 +91,7 @@ function expireSessions(context: ControllerContext, { elapsed: now }: Signal<'he
     { effects: scheduleCheck(context) },
     cluster.version === context.cluster.version ? { update: { cluster } } : publish(cluster),
     reduceEach(context, {}, Object.values(context.groups), (latest, group) =>
-      rebalanceIfReady(latest, expire({ ...group, members: started(group.members) }, config.sessionMs, now)),
+      expireMembers(latest, { ...group, members: started(group.members) }, now),
     ),
   )
 }
@@ -99,10 +99,10 @@ function expireSessions(context: ControllerContext, { elapsed: now }: Signal<'he
 export const controllerMachine = reducerMachine<ControllerContext, ControllerEvent, LogSettings>({
   id: 'controller',
   start: startController,
-  onStart: scheduleCheck,
+  onStart: (context) => [...recordGroups(context), ...scheduleCheck(context)],
   on: {
     heartbeat: expireSessions,
-    rebalance: startGroups,
+    rebalance: endInitialDelay,
     electPreferred: ({ cluster }) => publish(electPreferredLeaders(cluster)),
     HEARTBEAT: handleHeartbeat,
     ALTER_PARTITION: alterIsr,

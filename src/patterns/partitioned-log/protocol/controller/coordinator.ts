@@ -1,16 +1,18 @@
-// The group coordinator's handlers: joins, departures, heartbeats, rebalances and offset commits. The rules are in groups.ts.
+// The group coordinator's handlers: joins, departures, heartbeats, rebalances and offset commits. The rules are in groups.ts
+// and groupMachine.ts.
 
 import { type Effect, SYNC } from '../../../../pattern-parts/node/effects.ts'
-import { inOrder, reduceEach } from '../../../../pattern-parts/node/reducerMachine.ts'
+import { reduceEach } from '../../../../pattern-parts/node/reducerMachine.ts'
 import type { Received } from '../../../../sim/node.ts'
 import type { Heartbeat, JoinGroup, LeaveGroup, OffsetCommit } from '../messages.ts'
 import { send, startTimer } from '../trace.ts'
 import { type ControllerContext, groupRecords, offsetRecords, type Result } from './context.ts'
+import { type GroupEvent, groupChart } from './groupMachine.ts'
 import {
   applyCommit,
   type Committed,
+  expire,
   type Group,
-  isReady,
   join,
   leave,
   nextGeneration,
@@ -20,6 +22,8 @@ import {
 
 /** How long an empty group waits for more members before its first rebalance (group.initial.rebalance.delay.ms). */
 const INITIAL_DELAY_MS = 100
+
+const CHECK: GroupEvent = { type: 'check' }
 
 function setGroup({ groups }: ControllerContext, group: Group, effects: readonly Effect[] = []): Result {
   return { update: { groups: { ...groups, [group.id]: group } }, effects }
@@ -40,44 +44,61 @@ export function handleMemberHeartbeat(
 export function joinGroup(context: ControllerContext, { message, from, elapsed }: Received<JoinGroup>): Result {
   const known = context.groups[message.group]
   if (!known) return {}
-  const { group, shouldResend } = join(known, from, message, elapsed)
+  const { group, isNew, shouldResend } = join(known, from, message, elapsed)
   if (shouldResend) return setGroup(context, group, sendAssignment(group, from))
-  const isFirst = group.state === 'Empty' && Object.keys(known.members).length === 0
-  return inOrder(
-    context,
-    { effects: isFirst ? [startTimer(INITIAL_DELAY_MS, 'rebalance')] : [] },
-    rebalanceIfReady(context, group),
-  )
+  const isFirst = Object.keys(known.members).length === 0
+  return advance(context, group, isNew ? { type: 'JOIN_GROUP', isFirst } : CHECK)
 }
 
 export function leaveGroup(context: ControllerContext, { message, from }: Received<LeaveGroup>): Result {
   const known = context.groups[message.group]
   const member = known?.members[from]
   if (!known || !member || member.boot !== message.boot || member.joining > message.joining) return {}
-  return rebalanceIfReady(context, leave(known, [from]))
+  return advance(context, leave(known, [from]), { type: 'LEAVE_GROUP' })
 }
 
-/** Starts the groups whose initial delay has passed. */
-export function startGroups(context: ControllerContext): Result {
-  const waiting = Object.values(context.groups).filter(
-    ({ state, members }) => state === 'Empty' && Object.keys(members).length > 0,
-  )
-  return reduceEach(context, {}, waiting, (latest, group) =>
-    rebalanceIfReady(latest, { ...group, state: 'PreparingRebalance' }),
+export function expireMembers(context: ControllerContext, known: Group, now: number): Result {
+  const group = expire(known, context.config.sessionMs, now)
+  return advance(context, group, group.members === known.members ? CHECK : { type: 'sessionExpired' })
+}
+
+export function endInitialDelay(context: ControllerContext): Result {
+  return reduceEach(context, {}, Object.values(context.groups), (latest, group) =>
+    advance(latest, group, { type: 'initialDelayOver' }),
   )
 }
 
-/** Stores the group. If every member has rejoined, it also starts the next generation. */
-export function rebalanceIfReady(context: ControllerContext, group: Group): Result {
-  if (!isReady(group)) return setGroup(context, group)
+/** Steps the group's chart and stores the group. It then checks whether a rebalance is over. */
+function advance(
+  context: ControllerContext,
+  before: Group,
+  event: GroupEvent,
+  earlier: readonly Effect[] = [],
+): Result {
+  const { state, actions, records } = groupChart.step(before.id, before.state, before, event)
+  const group = state === before.state ? before : { ...before, state }
+  const effects = [...earlier, ...records]
+  if (actions.includes('startInitialDelay')) effects.push(startTimer(INITIAL_DELAY_MS, 'rebalance'))
+  if (actions.includes('startGeneration')) return startGeneration(context, group, effects)
+  return event === CHECK ? setGroup(context, group, effects) : advance(context, group, CHECK, effects)
+}
+
+function startGeneration(context: ControllerContext, group: Group, earlier: readonly Effect[]): Result {
   const next = nextGeneration(group, context.config)
   const { id, state, generation, members, assignment } = next
-  const value = { state, generation, members, assignment }
   return setGroup(context, next, [
-    groupRecords.write(id, value),
+    ...earlier,
+    groupRecords.write(id, { state, generation, members, assignment }),
     SYNC,
     ...Object.keys(members).flatMap((to) => sendAssignment(next, to)),
   ])
+}
+
+/** A group that has had no generation is not on the disk. */
+export function recordGroups({ groups }: ControllerContext): Effect[] {
+  return Object.values(groups).map(({ id, state, generation }) =>
+    generation === 0 ? groupChart.start(id) : groupChart.recover(id, state),
+  )
 }
 
 function sendAssignment(group: Group, to: string): Effect[] {

@@ -1,5 +1,6 @@
 // The rules of a consumer group: membership, assignment and committed offsets. This is Kafka’s classic, eager protocol.
-// When the membership changes, every member rejoins, and the next generation starts once all have rejoined or expired.
+// When the membership changes, every member rejoins, and the next generation starts once all have rejoined or expired
+// (see groupMachine.ts).
 // Simplified: the coordinator assigns the partitions itself, as in KIP-848, instead of leaving that to a member. It also sends
 // the committed offsets with the assignment, whereas Kafka’s consumers request them (OFFSET_FETCH).
 
@@ -40,40 +41,38 @@ export function emptyGroup(id: string): Group {
 }
 
 /**
- * Handles a join. Returns the updated group, and whether to resend the member's current assignment. As in Kafka, a
- * restarted consumer is a new member, and the old member stays until its session expires.
+ * Handles a join. Returns the updated group, whether the join is new, and whether to resend the member's current
+ * assignment. As in Kafka, a restarted consumer is a new member, and the old member stays until its session expires.
  */
 export function join(
   group: Group,
   from: string,
   message: JoinGroup,
   now: number,
-): { group: Group; shouldResend: boolean } {
+): { group: Group; isNew: boolean; shouldResend: boolean } {
   const { boot, joining } = message
   const known = group.members[from]
   const isStale = known && (boot < known.boot || (boot === known.boot && joining < known.joining))
-  if (isStale) return { group, shouldResend: false }
+  if (isStale) return { group, isNew: false, shouldResend: false }
   const isSame = known?.boot === boot && known.joining === joining
   const answered = isSame && known.answered
   const member: GroupMember = { boot, joining, answered, heardAt: now }
   const members = { ...group.members, [from]: member }
-  if (isSame) return { group: { ...group, members }, shouldResend: answered }
-  const state = group.state === 'Empty' ? 'Empty' : 'PreparingRebalance'
+  if (isSame) return { group: { ...group, members }, isNew: false, shouldResend: answered }
   const hasRestarted = known?.answered && boot > known.boot
   // A restarted coordinator has no heartbeat from this member yet, so it grants a full session.
   const heardAt = known && Number.isFinite(known.heardAt) ? known.heardAt : now
   const former = hasRestarted ? { ...group.former, [from]: heardAt } : group.former
-  return { group: { ...group, members, former, state }, shouldResend: false }
+  return { group: { ...group, members, former }, isNew: true, shouldResend: false }
 }
 
-/** Removes members, which starts a rebalance. */
 export function leave(group: Group, removed: readonly string[]): Group {
   if (removed.length === 0) return group
   const members = Object.fromEntries(Object.entries(group.members).filter(([id]) => !removed.includes(id)))
-  return { ...group, members, state: group.state === 'Empty' ? 'Empty' : 'PreparingRebalance' }
+  return { ...group, members }
 }
 
-/** Removes the members whose session has expired. */
+/** Removes the members whose session has expired. `members` stays the same object if there is none. */
 export function expire(group: Group, sessionMs: number, now: number): Group {
   const isExpired = (heardAt: number) => now - heardAt > sessionMs
   const removed = Object.entries(group.members).flatMap(([id, { heardAt }]) => (isExpired(heardAt) ? [id] : []))
@@ -81,19 +80,12 @@ export function expire(group: Group, sessionMs: number, now: number): Group {
   return leave({ ...group, former }, removed)
 }
 
-/** A rebalance is over when every member has joined again (hasAllMembersJoined). */
-export function isReady({ state, members, former }: Group): boolean {
-  const isJoined = Object.values(members).every(({ answered }) => !answered)
-  return state === 'PreparingRebalance' && isJoined && Object.keys(former).length === 0
-}
-
 /** The next generation, with its assignment. */
 export function nextGeneration(group: Group, { assignor, partitions }: Config): Group {
   const ids = Object.keys(group.members).sort((a, b) => Number(a.slice(1)) - Number(b.slice(1)))
   const members = Object.fromEntries(ids.map((id) => [id, { ...(group.members[id] as GroupMember), answered: true }]))
   const assignment = ids.length === 0 ? {} : assign(assignor, ids, partitions)
-  const state = ids.length === 0 ? 'Empty' : 'Stable'
-  return { ...group, state, members, assignment, generation: group.generation + 1 }
+  return { ...group, members, assignment, generation: group.generation + 1 }
 }
 
 /** Renews a member's session. Returns the group, and the error to send to the member, if any. */
