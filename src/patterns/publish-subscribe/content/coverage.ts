@@ -24,6 +24,19 @@ export const coverage: TestCoverage = {
       interventions: ['drop 100% on broker->* from 1s to 1.1s'],
       untilMs: 2000,
     },
+    // Subscriber 2 has a persistent session, and Subscriber 3 a clean one.
+    {
+      reaches: { brokerInstance: ['awaitingPubrec: on CONNECT', 'awaitingPubrec: on discard -> dropped'] },
+      parameters: { ...ONE_PER_SECOND, qos: '2' },
+      interventions: ['drop 100% on broker->sub2 from 1s to 1.1s', 'drop 100% on broker->sub3 from 1s to 1.1s'],
+      untilMs: 3000,
+    },
+    {
+      reaches: { brokerInstance: ['awaitingPubcomp: on discard -> dropped'] },
+      parameters: { ...ONE_PER_SECOND, qos: '2' },
+      interventions: ['drop 100% on sub3->broker from 1.04s to 1.06s'],
+      untilMs: 3000,
+    },
   ],
   unreached: [
     {

@@ -1,6 +1,7 @@
 // What the lesson says about its figures and about the runs that its answers link to, and what “Show me” answers.
-import type { AnswerChecks, FigureChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { AnswerChecks, FigureChecks, LinkChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { openInstancesAt } from '../../../pattern-parts/testing/instances.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import { deliveriesFold, receiverOf } from '../claims/deliveries.ts'
 import type { PubSubTrace } from '../protocol/trace.ts'
@@ -77,4 +78,9 @@ export const showMeChecks: ShowMeChecks<PubSubTrace> = {
       holds: (end, unedited) => receiver(end, 'sub3').owed.size === 0 && receiver(unedited, 'sub3').owed.size > 0,
     },
   ],
+}
+
+export const linkChecks: LinkChecks = {
+  'Open the run just after that loss': (now) =>
+    /^sub1 .*: awaitingPubcomp$/.test(String(openInstancesAt(now, 'broker', 'delivered'))),
 }

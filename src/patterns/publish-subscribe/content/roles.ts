@@ -8,6 +8,7 @@ import { brokerFields, brokerMachine, sessionFields } from '../protocol/broker.t
 import { clientMachine } from '../protocol/client.ts'
 import { publisherFields, subscriberFields } from '../protocol/clientHandlers.ts'
 import { callerFields, callerMachine, handlerFields, handlerOptions } from '../protocol/directCalls.ts'
+import { copyInstances } from './copyChart.ts'
 
 const CLIENT_MESSAGES = {
   CONNECT: {
@@ -92,6 +93,7 @@ const broker = defineRole({
   title: { en: 'Broker', fr: 'Broker' },
   kind: 'broker',
   machine: brokerMachine,
+  instances: copyInstances,
   possible: ({ durable }) => ({ persistentSessionOffline: durable !== 'none' }),
   usesDisk: true,
   show: (context) => merge(brokerFields.show(context), sessionFields.show(context)),

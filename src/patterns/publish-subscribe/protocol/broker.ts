@@ -12,11 +12,13 @@ import type { Received } from '../../../sim/node.ts'
 import type { PubSubSettings } from '../parameters.ts'
 import { type Connection, checkSequence, type Numbered, numberPackets } from './connection.ts'
 import {
+  discardCopies,
   lowerQos,
   NEW_SESSION,
   publish,
   QOS_LEVELS,
   receivePacket,
+  recoverCopies,
   restoreSession,
   resume,
   type Session,
@@ -97,6 +99,7 @@ function updatePeer(
   client: string,
   peer: Peer,
   packets: readonly BrokerPacket[] = [],
+  records: readonly Effect[] = [],
 ): HandlerResult<BrokerContext> {
   const [line, numberedPackets] = peer.line ? numberPackets(peer.line, packets) : [null, []]
   return {
@@ -104,6 +107,7 @@ function updatePeer(
     effects: [
       ...(peer.isClean ? [] : sessionWrites(client, context.peers[client]?.session, peer.session)),
       ...numberedPackets.map((outgoing) => send(client, outgoing)),
+      ...records,
     ],
   }
 }
@@ -111,7 +115,7 @@ function updatePeer(
 /** Ends a connection, and discards the session if it is clean. */
 function close(context: BrokerContext, client: string, peer: Peer): HandlerResult<BrokerContext> {
   return peer.isClean
-    ? { update: { peers: withoutKey(context.peers, client) } }
+    ? { update: { peers: withoutKey(context.peers, client) }, effects: discardCopies(peer.session, client) }
     : updatePeer(context, client, { ...peer, line: null })
 }
 
@@ -123,9 +127,16 @@ function connect(
   if (known?.line && message.line <= known.line.id) return {}
   const isSessionPresent = known !== undefined && !known.isClean && !message.clean
   const line = { id: message.line, sent: 0, received: message.place }
-  const { session, packets } = resume(isSessionPresent ? known.session : NEW_SESSION, context.settings)
+  const { session, packets, records } = resume(isSessionPresent ? known.session : NEW_SESSION, context.settings, from)
+  const discarded = known && !isSessionPresent ? discardCopies(known.session, from) : undefined
   const peer = { session, isClean: message.clean, line, lastPacketAt: elapsed }
-  return updatePeer(context, from, peer, [{ type: 'CONNACK', present: isSessionPresent }, ...packets])
+  return updatePeer(
+    context,
+    from,
+    peer,
+    [{ type: 'CONNACK', present: isSessionPresent }, ...packets],
+    discarded ?? records,
+  )
 }
 
 /** Updates the retained message, and sends a copy to each subscription. */
@@ -137,8 +148,14 @@ function route(context: BrokerContext, content: Content, qos: Qos): HandlerResul
   const subscribers = Object.entries(context.peers).filter(([, { session }]) => session.subscribed !== null)
   const copies = reduceEach(context, retention.update ?? {}, subscribers, (current, [client, peer]) => {
     const lower = lowerQos(qos, peer.session.subscribed ?? 0)
-    const { session, packets } = publish(peer.session, { ...content, retain: false }, lower, peer.line !== null)
-    return updatePeer(current, client, { ...peer, session }, packets)
+    const { session, packets, records } = publish(
+      peer.session,
+      { ...content, retain: false },
+      lower,
+      peer.line !== null,
+      client,
+    )
+    return updatePeer(current, client, { ...peer, session }, packets, records)
   })
   return { ...copies, effects: [...(retention.effects ?? []), ...(copies.effects ?? [])] }
 }
@@ -155,7 +172,10 @@ const inOrder =
     if (peer?.line?.id !== message.line) return { effects: [disconnect] }
     const sequence = checkSequence(peer.line, message)
     if (sequence === 'duplicate') return {}
-    if (sequence === 'gap') return { update: close(context, from, peer).update ?? {}, effects: [disconnect] }
+    if (sequence === 'gap') {
+      const { update = {}, effects = [] } = close(context, from, peer)
+      return { update, effects: [...effects, disconnect] }
+    }
     return handle(
       context,
       { ...peer, line: { ...peer.line, received: message.place }, lastPacketAt: elapsed },
@@ -164,8 +184,8 @@ const inOrder =
   }
 
 const handleDelivery = inOrder((context, peer, { from, message }: PacketEvent<'PUBLISH' | DeliveryStep['type']>) => {
-  const { session, packets, fresh } = receivePacket(peer.session, message)
-  const answered = updatePeer(context, from, { ...peer, session }, packets)
+  const { session, packets, fresh, records } = receivePacket(peer.session, message, from)
+  const answered = updatePeer(context, from, { ...peer, session }, packets, records)
   if (!fresh || message.type !== 'PUBLISH') return answered
   // The broker must queue the copies before it acknowledges the message.
   const routed = route({ ...context, ...answered.update }, fresh, message.qos)
@@ -183,8 +203,14 @@ function subscribe(
   const session = { ...peer.session, subscribed: qos }
   const { retained, settings } = context
   const lower = lowerQos(qos, QOS_LEVELS[settings.qos])
-  const copy = retained ? publish(session, retained, lower, true) : { session, packets: [] }
-  return updatePeer(context, from, { ...peer, session: copy.session }, [{ type: 'SUBACK', qos }, ...copy.packets])
+  const copy = retained ? publish(session, retained, lower, true, from) : { session, packets: [], records: [] }
+  return updatePeer(
+    context,
+    from,
+    { ...peer, session: copy.session },
+    [{ type: 'SUBACK', qos }, ...copy.packets],
+    copy.records,
+  )
 }
 
 /** Disconnects the clients that have been silent for 1.5 times the keep-alive interval (§3.1.2.10). */
@@ -212,7 +238,10 @@ const withPersistence =
 export const brokerMachine = reducerMachine<BrokerContext, PacketEvent | BrokerTimer, PubSubSettings>({
   id: 'broker',
   start,
-  onStart: (context) => [scheduleCheck(context)],
+  onStart: (context) => [
+    ...Object.entries(context.peers).flatMap(([client, { session }]) => recoverCopies(session, client)),
+    scheduleCheck(context),
+  ],
   on: {
     CONNECT: withPersistence(connect),
     SUBSCRIBE: withPersistence(inOrder(subscribe)),

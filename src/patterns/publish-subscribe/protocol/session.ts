@@ -1,6 +1,5 @@
-// The session state that both an MQTT client and a broker keep (MQTT 3.1.1 and 5.0): the packets of each QoS (§4.3),
-// and what is resent on a new connection (§4.4). These are pure functions, and the nodes send the packets that they
-// return.
+// The session state that both an MQTT client and a broker keep (MQTT 3.1.1 and 5.0). The life of each outgoing message is in
+// copyMachine.ts. These are pure functions, and the nodes send the packets that they return.
 // Simplified: there is one topic, and queues are unbounded. A QoS 2 message is passed on at its PUBLISH rather than its
 // PUBREL, which the specification allows (figure 4.3).
 // A session never expires, as in 3.1.1, and QoS 0 messages are not queued, although a broker may do so.
@@ -10,6 +9,7 @@ import { type Effect, erase, SYNC } from '../../../pattern-parts/node/effects.ts
 import type { Json } from '../../../sim/json.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { PubSubSettings } from '../parameters.ts'
+import { type CopyEvent, copyChart } from './copyMachine.ts'
 import type { Content, DeliveryStep, Publish, Qos } from './trace.ts'
 
 /** The QoS levels by the values of the `qos` and `subscribedQos` parameters. */
@@ -40,12 +40,16 @@ export interface Session {
 
 export const NEW_SESSION: Session = { out: SortedMap.EMPTY, changedIds: [], lastId: 0, held: [], subscribed: null }
 
-/** `fresh` is a message to pass on to the application. `acknowledged` is the id of a completed delivery. */
+/**
+ * `fresh` is a message to pass on to the application. `acknowledged` is the id of a completed delivery. `records` are
+ * those of the copies' charts, which name the recipient `to`. Only the broker keeps them.
+ */
 interface SessionResult {
   readonly session: Session
   readonly packets: readonly (Publish | DeliveryStep)[]
   readonly fresh?: Content
   readonly acknowledged?: number
+  readonly records?: readonly Effect[]
 }
 
 /** Replaces one outgoing message, or removes it. */
@@ -69,25 +73,68 @@ const PUBLISH = ({ id, qos, content, wasSent }: Omit<Outgoing, 'isReceived'>): P
   ...(qos > 0 && { id }),
 })
 
-/** Without a connection, a QoS 0 message is dropped and any other is queued. */
-export function publish(session: Session, content: Content, qos: Qos, isConnected: boolean): SessionResult {
+/** Packet ids are reused, and one message can be copied twice, so it takes both to identify a copy. */
+const copyId = (to: string, { id, content }: Outgoing) => `${to} ${content.value} ${id}`
+
+function stateOf({ qos, wasSent, isReceived }: Outgoing) {
+  if (!wasSent) return 'unsent'
+  if (isReceived) return 'awaitingPubcomp'
+  return qos === 1 ? 'awaitingPuback' : 'awaitingPubrec'
+}
+
+/** Steps a copy's chart. Returns the packets to send, and the copy to keep unless it has ended. */
+function step(to: string, copy: Outgoing, event: CopyEvent) {
+  const { state, actions, records } = copyChart.step(copyId(to, copy), stateOf(copy), copy, event)
+  const packets = actions.map((action): Publish | DeliveryStep =>
+    action === 'sendPublish' ? PUBLISH(copy) : { type: 'PUBREL', id: copy.id },
+  )
+  const hasEnded = state === 'sent' || state === 'delivered' || state === 'dropped'
+  const kept = hasEnded ? undefined : { ...copy, wasSent: state !== 'unsent', isReceived: state === 'awaitingPubcomp' }
+  return { packets, kept, records }
+}
+
+export function publish(session: Session, content: Content, qos: Qos, isConnected: boolean, to = ''): SessionResult {
   const id = session.lastId + 1
-  const entry = { id, qos, content, wasSent: false, isReceived: false }
-  const packets = isConnected ? [PUBLISH(entry)] : []
-  if (qos === 0) return { session, packets }
-  return { packets, session: withOutgoing({ ...session, lastId: id }, id, { ...entry, wasSent: isConnected }) }
+  const copy = { id, qos, content, wasSent: false, isReceived: false }
+  const { packets, kept, records } = step(to, copy, { type: 'publish', isConnected })
+  return {
+    packets,
+    session: kept ? withOutgoing({ ...session, lastId: id }, id, kept) : session,
+    records: [copyChart.start(copyId(to, copy), content.value), ...records],
+  }
 }
 
 /** Resends every unacknowledged message on a new connection, in order and with its original id (§4.4). */
-export function resume(session: Session, { releaseOnly }: PubSubSettings): SessionResult {
-  const unacknowledged = session.out.values()
-  const packets = unacknowledged.map((entry): Publish | DeliveryStep =>
-    entry.isReceived && releaseOnly ? { type: 'PUBREL', id: entry.id } : PUBLISH(entry),
-  )
-  return { packets, session: { ...session, out: asSent(unacknowledged), changedIds: session.out.keys() } }
+export function resume(session: Session, { releaseOnly }: PubSubSettings, to = ''): SessionResult {
+  const steps = session.out.values().map((copy) => step(to, copy, { type: 'CONNECT', releaseOnly }))
+  return {
+    packets: steps.flatMap(({ packets }) => packets),
+    session: { ...session, out: asSent(steps.flatMap(({ kept }) => kept ?? [])), changedIds: session.out.keys() },
+    records: steps.flatMap(({ records }) => records),
+  }
 }
 
-export function receivePacket(session: Session, packet: Publish | DeliveryStep): SessionResult {
+/** Returns the records of the copies that end with a clean session. */
+export function discardCopies({ out }: Session, to: string): Effect[] {
+  return out.values().flatMap((copy) => step(to, copy, { type: 'discard' }).records)
+}
+
+/** Returns the records of the copies in a session that was read from the disk. */
+export function recoverCopies({ out }: Session, to: string): Effect[] {
+  return out.values().map((copy) => copyChart.recover(copyId(to, copy), stateOf(copy)))
+}
+
+/** Passes an acknowledgement to the copy with its packet id. */
+function acknowledge(session: Session, type: 'PUBACK' | 'PUBREC' | 'PUBCOMP', id: number, to: string): SessionResult {
+  const copy = session.out.get(id)
+  const { kept, records = [] } = copy ? step(to, copy, { type }) : {}
+  const after = withOutgoing(session, id, kept)
+  // A PUBREC always gets its PUBREL, which lets the recipient forget the id.
+  if (type === 'PUBREC') return { session: after, packets: [{ type: 'PUBREL', id }], records }
+  return { session: after, packets: [], acknowledged: id, records }
+}
+
+export function receivePacket(session: Session, packet: Publish | DeliveryStep, to = ''): SessionResult {
   const { id = 0 } = packet
   const respond = (type: DeliveryStep['type'], after: Partial<Session> = {}) => ({
     session: { ...session, ...after },
@@ -103,15 +150,12 @@ export function receivePacket(session: Session, packet: Publish | DeliveryStep):
         ? respond('PUBREC')
         : { ...respond('PUBREC', { held: [...session.held, id] }), fresh }
     }
-    case 'PUBREC': {
-      const outgoing = session.out.get(id)
-      return respond('PUBREL', withOutgoing(session, id, outgoing && { ...outgoing, isReceived: true }))
-    }
     case 'PUBREL':
       return respond('PUBCOMP', { held: session.held.filter((entry) => entry !== id) })
     case 'PUBACK':
+    case 'PUBREC':
     case 'PUBCOMP':
-      return { session: withOutgoing(session, id, undefined), packets: [], acknowledged: id }
+      return acknowledge(session, packet.type, id, to)
   }
 }
 
