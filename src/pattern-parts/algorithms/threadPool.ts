@@ -17,8 +17,10 @@ interface PoolLimits {
   readonly rejectionThreshold?: number
 }
 
+export type Admission = 'run' | 'wait' | 'reject'
+
 /** Decides what becomes of a new job, from the numbers of jobs that are running and waiting. */
-export function admit(running: number, waiting: number, limits: PoolLimits): 'run' | 'wait' | 'reject' {
+export function admit(running: number, waiting: number, limits: PoolLimits): Admission {
   const { coreSize, queueSize, maxSize = coreSize, rejectionThreshold = Number.POSITIVE_INFINITY } = limits
   if (waiting >= rejectionThreshold) return 'reject'
   if (running < coreSize) return 'run'

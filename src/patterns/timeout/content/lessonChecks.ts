@@ -1,5 +1,6 @@
 // What the lesson says about its figures and about the runs that its answers link to, and what “Show me” answers.
-import type { AnswerChecks, FigureChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { AnswerChecks, FigureChecks, LinkChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
+import { openInstancesAt } from '../../../pattern-parts/testing/instances.ts'
 import { chainFields } from '../protocol/server.ts'
 import type { TimeoutTrace } from '../protocol/trace.ts'
 import { serversHolding, succeeded, timedOut } from './walkthroughs/measurements.ts'
@@ -70,4 +71,9 @@ export const showMeChecks: ShowMeChecks = {
     { says: 'cancel the first call', holds: (end) => timedOut(end) === 1 && serversHolding(end, 1) === 0 },
     { says: 'the second, which succeeds', holds: (end) => succeeded(end) === 1 },
   ],
+}
+
+export const linkChecks: LinkChecks = {
+  'Open a run in which the bank is slow': (now) =>
+    String(openInstancesAt(now, 'payment', 'answered')) === '1: forwarded',
 }

@@ -7,6 +7,7 @@ import { RESPONSE_STYLES } from '../../../pattern-parts/roles/messages.ts'
 import type { TimeoutSettings } from '../parameters.ts'
 import { chainFields, serverMachine } from '../protocol/server.ts'
 import type { TimeoutTrace } from '../protocol/trace.ts'
+import { requestInstances } from './requestChart.ts'
 
 const client = createClientRole<TimeoutSettings, TimeoutTrace>({
   buildRequest: (_, { settings, variant }) => ({
@@ -32,6 +33,7 @@ const client = createClientRole<TimeoutSettings, TimeoutTrace>({
 const server = defineRole({
   title: { en: 'Server', fr: 'Serveur' },
   machine: serverMachine,
+  instances: requestInstances,
   work: 'light',
   answersErrors: true,
   show: chainFields.show,

@@ -1,18 +1,19 @@
 // One server of the call chain. It works on a call, forwards it to the next server, and responds when that one has. The call
-// occupies a worker thread for the whole time.
+// occupies a worker thread for the whole time. Its life is in requestMachine.ts.
 // The `deadline` variant follows gRPC (doc/PROTOCOL-HTTP2.md, `grpc-timeout`; guides/deadlines). Each request carries the
 // time that its caller will still wait, as a duration, so that clocks need not agree. A server forwards what remains of it,
 // and drops the call when it expires. Without a timeout, a server waits forever.
 // Simplified: callers give up only by timing out, so nobody sends a cancellation (HTTP/2's RST_STREAM).
 
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { type Pool, removeJob, submit } from '../../../pattern-parts/algorithms/threadPool.ts'
-import type { TimerFired } from '../../../pattern-parts/node/effects.ts'
+import { admit, type Pool, removeJob } from '../../../pattern-parts/algorithms/threadPool.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
 import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { Received } from '../../../sim/node.ts'
 import type { TimeoutSettings } from '../parameters.ts'
+import { type RequestEvent, requestChart } from './requestMachine.ts'
 import { type ChainTimer, cancelTimer, type Reply, type Request, send, startTimer, work } from './trace.ts'
 
 type ServerEvent = Received<Request> | Received<Reply> | ChainTimer
@@ -24,8 +25,7 @@ interface Job {
   readonly fails: boolean
   /** In ms on this server's monotonic clock; null if the request carried no timeout. */
   readonly deadline: number | null
-  /** True once this server has done its work and is waiting for the next one. */
-  readonly isForwarded: boolean
+  readonly state: 'queued' | 'working' | 'forwarded'
 }
 
 interface ChainServerContext extends Pool<Job> {
@@ -52,7 +52,10 @@ export const SERVICE_TIME_PARAMETERS = { shop: 'workShop', payment: 'workPayment
 /** Rounded to the microsecond. */
 const remainingMs = (deadline: number, elapsed: number) => Math.round((deadline - elapsed) * 1000) / 1000
 
-const findJob = (jobs: readonly Job[], call: number) => jobs.find((job) => job.call === call)
+const findJob = ({ running, waiting }: ChainServerContext, call: number) =>
+  running.find((job) => job.call === call) ?? waiting.find((job) => job.call === call)
+
+const step = (job: Job, event: RequestEvent) => requestChart.step(job.call, job.state, job, event)
 
 const startWork = ({ medianWorkMs, settings }: ChainServerContext, { call }: Job, random: number) =>
   work(workMs(medianWorkMs, random, settings), 'worked', { about: call })
@@ -62,30 +65,58 @@ function acceptRequest(
   { message, from, fail, elapsed, random }: Received<Request>,
 ): Result {
   const { call, timeout } = message
-  const isDuplicate = findJob([...context.running, ...context.waiting], call) !== undefined
-  if (isDuplicate) return {}
+  if (findJob(context, call)) return {}
+  const { running, waiting, settings } = context
   const deadline = timeout === undefined ? null : elapsed + timeout
-  const job = { call, from, fails: fail, deadline, isForwarded: false }
-  const pool = submit(context, job, { coreSize: context.settings.workers, queueSize: context.settings.queue })
-  if (!pool) return { effects: [send(from, { type: 'error', call })] }
-  const timers = timeout === undefined ? [] : [startTimer(timeout, 'deadline', call)]
-  return { update: pool, effects: pool.running.includes(job) ? [...timers, startWork(context, job, random)] : timers }
+  const job: Job = { call, from, fails: fail, deadline, state: 'queued' }
+  const admission = admit(running.length, waiting.length, { coreSize: settings.workers, queueSize: settings.queue })
+  const { state, records } = step(job, { type: 'admit', admission })
+  const effects = [requestChart.start(call, call), ...records]
+  if (state === 'failed') return { effects: [...effects, send(from, { type: 'error', call })] }
+  if (timeout !== undefined) effects.push(startTimer(timeout, 'deadline', call))
+  if (state !== 'working') return { update: { waiting: [...waiting, job] }, effects }
+  return {
+    update: { running: [...running, { ...job, state }] },
+    effects: [...effects, startWork(context, job, random)],
+  }
 }
 
-function forwardOrRespond(context: ChainServerContext, { about: call, elapsed, random }: TimerFired<'worked'>): Result {
-  const { nextServer, variant, settings, running } = context
-  const job = findJob(running, call)
+/** Passes an event to the chart of its call, and does what the call's new state requires. */
+function advance(
+  context: ChainServerContext,
+  call: number,
+  event: RequestEvent,
+  { elapsed, random }: ServerEvent,
+): Result {
+  const job = findJob(context, call)
   if (!job) return {}
-  if (job.fails) return finishJob(context, job, random, 'error')
-  if (nextServer === undefined) return finishJob(context, job, random, 'response')
-  const { deadline } = job
-  // After a pause, the deadline may have passed before its timer is handled. gRPC does not send an expired call.
-  if (deadline !== null && deadline <= elapsed) return finishJob(context, job, random)
+  const { state, records } = step(job, event)
+  if (state === job.state) return {}
+  if (state === 'forwarded') return forward(context, job, elapsed, records)
+  const reply = state === 'dropped' ? [] : [send(job.from, { type: state === 'answered' ? 'response' : 'error', call })]
+  const { update, effects = [] } = freeWorker(context, job, random)
+  return {
+    update: { ...update, done: context.done + (state === 'answered' ? 1 : 0) },
+    effects: [
+      ...records,
+      cancelTimer('worked', call),
+      cancelTimer('callTimeout', call),
+      cancelTimer('deadline', call),
+      ...reply,
+      ...effects,
+    ],
+  }
+}
+
+function forward(context: ChainServerContext, job: Job, elapsed: number, records: readonly Effect[]): Result {
+  const { nextServer, variant, settings, running } = context
+  const { call, deadline } = job
   const hasOwnTimeout = variant === 'fixed' && settings.timeouts
   return {
-    update: { running: running.map((other) => (other === job ? { ...job, isForwarded: true } : other)) },
+    update: { running: running.map((other) => (other === job ? { ...job, state: 'forwarded' } : other)) },
     effects: [
-      send(nextServer, {
+      ...records,
+      send(nextServer as string, {
         type: 'request',
         call,
         ...(deadline !== null && { timeout: remainingMs(deadline, elapsed) }),
@@ -95,19 +126,15 @@ function forwardOrRespond(context: ChainServerContext, { about: call, elapsed, r
   }
 }
 
-/** Frees the job's thread for the next queued job. Without a `reply`, the call is dropped silently. */
-function finishJob(context: ChainServerContext, job: Job, random: number, reply?: Reply['type']): Result {
-  const { next, ...pool } = removeJob(context, job)
-  const { call, from } = job
-  const effects = [cancelTimer('worked', call), cancelTimer('callTimeout', call), cancelTimer('deadline', call)]
-  if (reply) effects.push(send(from, { type: reply, call }))
-  if (next) effects.push(startWork(context, next, random))
-  return { update: { ...pool, done: context.done + (reply === 'response' ? 1 : 0) }, effects }
-}
-
-function relayReply(context: ChainServerContext, { message, random }: Received<Reply>): Result {
-  const job = findJob(context.running, message.call)
-  return job?.isForwarded ? finishJob(context, job, random, message.type) : {}
+/** Removes a job that has ended. If it had a thread, the oldest queued job takes it. */
+function freeWorker(context: ChainServerContext, job: Job, random: number): Result {
+  const { next, running, waiting } = removeJob(context, job)
+  if (!next) return { update: { running, waiting } }
+  const { records } = step(next, { type: 'workerFreed' })
+  return {
+    update: { running: running.map((other) => (other === next ? { ...next, state: 'working' } : other)), waiting },
+    effects: [...records, startWork(context, next, random)],
+  }
 }
 
 export const serverMachine = reducerMachine<ChainServerContext, ServerEvent, TimeoutSettings>({
@@ -120,24 +147,21 @@ export const serverMachine = reducerMachine<ChainServerContext, ServerEvent, Tim
   },
   on: {
     request: acceptRequest,
-    worked: forwardOrRespond,
-    response: relayReply,
-    error: relayReply,
-    callTimeout: (context, { about: call, random }) => {
-      const job = findJob(context.running, call)
-      return job ? finishJob(context, job, random, 'error') : {}
+    worked: (context, event) => {
+      const isLastServer = context.nextServer === undefined
+      return advance(context, event.about, { type: 'worked', elapsed: event.elapsed, isLastServer }, event)
     },
-    deadline: (context, { about: call, random }) => {
-      const job = findJob([...context.running, ...context.waiting], call)
-      return job ? finishJob(context, job, random) : {}
-    },
+    response: (context, event) => advance(context, event.message.call, { type: event.type }, event),
+    error: (context, event) => advance(context, event.message.call, { type: event.type }, event),
+    callTimeout: (context, event) => advance(context, event.about, { type: event.type }, event),
+    deadline: (context, event) => advance(context, event.about, { type: event.type }, event),
   },
   states: {
     idle: { guard: 'nothingToDo', when: ({ running }) => running.length === 0 },
-    working: { guard: 'somethingInWork', when: ({ running }) => running.some(({ isForwarded }) => !isForwarded) },
+    working: { guard: 'somethingInWork', when: ({ running }) => running.some(({ state }) => state === 'working') },
     waiting: {
       guard: 'allHandedOn',
-      when: ({ running }) => running.length > 0 && running.every(({ isForwarded }) => isForwarded),
+      when: ({ running }) => running.length > 0 && running.every(({ state }) => state === 'forwarded'),
     },
   },
 })
