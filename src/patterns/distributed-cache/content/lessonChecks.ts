@@ -1,6 +1,7 @@
 // What the lesson says about its figures, and about the runs that its answers link to.
-import type { AnswerChecks, FigureChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { AnswerChecks, FigureChecks, LinkChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { openInstancesAt } from '../../../pattern-parts/testing/instances.ts'
 import { outcomesSince, requestsSince } from '../../../pattern-parts/views/endedRequests.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { cachedPrice, queries, staleReads } from './walkthroughs/measurements.ts'
@@ -76,4 +77,9 @@ function firstQueryMs(ms: number, { trace }: RunInstant): number {
     (event) => event.type === 'message.sent' && event.to === 'db' && event.t > ms * US_PER_MS,
   )
   return (query?.t ?? Number.NaN) / US_PER_MS
+}
+
+export const linkChecks: LinkChecks = {
+  'Open that run while the value is loading': (now) =>
+    /^\d+: loading,.*: waiting/.test(String(openInstancesAt(now, 'app1', 'served'))),
 }

@@ -12,6 +12,7 @@ import { cacheFields, cacheMachine } from '../protocol/cache.ts'
 import { buildRequest } from '../protocol/client.ts'
 import { databaseFields, databaseOptions } from '../protocol/database.ts'
 import type { CacheTrace } from '../protocol/trace.ts'
+import { readInstances } from './readChart.ts'
 
 const client = createClientRole<CacheSettings, CacheTrace>({
   buildRequest,
@@ -38,6 +39,7 @@ const client = createClientRole<CacheSettings, CacheTrace>({
 const app = defineRole({
   title: { en: 'App', fr: 'Application' },
   machine: appMachine,
+  instances: readInstances,
   show: appFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactive' }, tone: 'calm', condition: NO_REQUEST },

@@ -1,9 +1,10 @@
-// The app reads from the cache, and queries the database on a miss. Each variant has its own sequence of steps for a
-// write. If the cache times out, the app carries on without it, as memcached clients do.
+// The app reads from the cache, and queries the database on a miss (readMachine.ts). Each variant has its own sequence of
+// steps for a write. If the cache times out, the app carries on without it, as memcached clients do.
 // Simplified: requests share no state, as if each ran in its own process. Database calls have no timeout, and an
 // invalidation is never retried.
 
 import type { Effect } from '../../../pattern-parts/node/effects.ts'
+import type { StateOf } from '../../../pattern-parts/node/instances.ts'
 import { finishCall, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
 import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
@@ -12,6 +13,7 @@ import type { Json } from '../../../sim/json.ts'
 import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { CACHE_TIMEOUT_MS, type CacheSettings } from '../parameters.ts'
+import { type ReadEvent, readChart, type readMachine } from './readMachine.ts'
 import {
   type AppTimer,
   type CacheDelete,
@@ -45,10 +47,10 @@ interface PendingRequest {
   readonly steps: readonly Step[]
   /** For a write: the reply that ends the current step. A late or duplicated reply to an earlier step is ignored. */
   readonly awaits?: 'updated' | 'done'
-  /** True while a read is waiting for the database. */
-  readonly loads?: boolean
-  /** Extra fields for the `set` message, such as a lease token. If absent, the loaded value is not cached. */
-  readonly store?: Pick<CacheSet, 'token'>
+  /** Only a read has one. */
+  readonly state?: StateOf<typeof readMachine>
+  /** The token of the lease that the cache has granted this read. */
+  readonly token?: number | undefined
   /** How many times the cache has told this read to wait. */
   readonly waits?: number
 }
@@ -67,6 +69,8 @@ type AppEvent = Received<ClientRequest | Reply> | AppTimer
 
 /** The delay before the first retry of a read that must wait. It grows linearly. */
 const RETRY_MS = 50
+
+const isQuerying = ({ state }: PendingRequest) => state === 'loading' || state === 'bypassing'
 
 function keepPending(
   context: AppContext,
@@ -92,7 +96,7 @@ function respond(
 ): HandlerResult<AppContext> {
   const request = context.open.get(call)
   if (!request) return {}
-  const loads = context.loads - (request.loads ? 1 : 0)
+  const loads = context.loads - (isQuerying(request) ? 1 : 0)
   return finishCall(context, call, [cancelCacheTimeout(call), ...effects, send(request.from, { ...message, call })], {
     loads,
   })
@@ -130,69 +134,85 @@ function completeStep(context: AppContext, { message: { type, call } }: Received
   return request?.awaits === type ? runNextStep(context, call, request) : {}
 }
 
-/** A read that has turned to the database ignores late replies from the cache. */
-const isAskingCache = ({ open }: AppContext, call: number) => open.has(call) && !open.get(call)?.loads
-
 const getFromCache = (call: number, key: string) => toCache({ type: 'get', call, key })
 
-function load(context: AppContext, call: number, store?: PendingRequest['store']): HandlerResult<AppContext> {
-  const request = context.open.get(call)
-  if (!request || request.loads) return {}
-  const query = send('db', { type: 'query', call, key: request.key })
-  const open = context.open.set(call, { ...request, loads: true, ...(store && { store }) })
-  return { update: { open, loads: context.loads + 1 }, effects: [cancelCacheTimeout(call), query] }
+function startRead(
+  context: AppContext,
+  { from, message: { call, key } }: Received<ClientRequest>,
+): HandlerResult<AppContext> {
+  if (context.open.has(call)) return {}
+  const request = { from, key, steps: [], state: 'asking' } as const
+  return keepPending(context, call, request, ...getFromCache(call, key), readChart.start(call, call))
 }
 
-/** Caches the loaded value and responds to the client, without waiting for the cache. */
-function storeLoadedValue(
-  context: AppContext,
-  { message: { call, value } }: Received<Extract<Reply, { type: 'row' }>>,
-): HandlerResult<AppContext> {
+/** Passes an event to the chart of its read, and performs that chart's actions. */
+function advanceRead(context: AppContext, call: number, event: ReadEvent): HandlerResult<AppContext> {
   const request = context.open.get(call)
-  if (!request?.loads) return {}
-  const { key, store } = request
-  const effects = store ? [send('cache', { type: 'set', key, value, ...store })] : []
-  return respond(context, call, { type: 'response', value }, effects)
+  if (!request?.state) return {}
+  const { key, token } = request
+  const { state, actions, records } = readChart.step(call, request.state, context, event)
+  const value = 'value' in event ? (event.value ?? null) : null
+  // No transition has more than one action.
+  const [action] = actions
+  if (!action) return {}
+  switch (action) {
+    case 'askCache':
+      return keepPending(context, call, { ...request, state }, ...getFromCache(call, key), ...records)
+    case 'wait': {
+      const waits = (request.waits ?? 0) + 1
+      const again = startTimer(waits * RETRY_MS, 'again', call)
+      return keepPending(context, call, { ...request, state, waits }, cancelCacheTimeout(call), again, ...records)
+    }
+    case 'query': {
+      const open = context.open.set(call, { ...request, state, token: event.type === 'miss' ? event.token : undefined })
+      const effects = [cancelCacheTimeout(call), send('db', { type: 'query', call, key }), ...records]
+      return { update: { open, loads: context.loads + 1 }, effects }
+    }
+    // It does not wait for the cache to confirm.
+    case 'storeAndRespond': {
+      const set = send('cache', { type: 'set', key, value, ...(token !== undefined && { token }) })
+      return respond(context, call, { type: 'response', value }, [set, ...records])
+    }
+    case 'respond':
+      return respond(context, call, { type: 'response', value }, records)
+    case 'fail':
+      return respondWithError(context, call, records)
+  }
 }
+
+const handleReadReply = (context: AppContext, { message }: Received<Reply>) =>
+  advanceRead(context, message.call, message)
+
+function respondWithError(
+  context: AppContext,
+  call: number,
+  records: readonly Effect[] = [],
+): HandlerResult<AppContext> {
+  const key = context.open.get(call)?.key ?? ''
+  const effects = context.settings.keepOnError ? [] : [send('cache', { type: 'delete', key })]
+  return respond(context, call, { type: 'error' }, [...effects, ...records])
+}
+
+const isRead = ({ open }: AppContext, call: number) => open.get(call)?.state !== undefined
 
 export const appMachine = reducerMachine<AppContext, AppEvent, CacheSettings>({
   id: 'app',
   start: ({ settings, variant }) => ({ settings, variant, open: SortedMap.EMPTY, loads: 0 }),
   on: {
-    read: (context, { from, message: { call, key } }) =>
-      context.open.has(call) ? {} : keepPending(context, call, { from, key, steps: [] }, ...getFromCache(call, key)),
-    hit: (context, { message: { call, value } }) =>
-      isAskingCache(context, call) ? respond(context, call, { type: 'response', value }) : {},
-    // Apps never write to an event-driven cache.
-    miss: (context, { message: { call, token } }) =>
-      load(context, call, context.variant === 'eventFed' ? undefined : token === undefined ? {} : { token }),
-    wait: (context, { message: { call, value } }) => {
-      const request = context.open.get(call)
-      if (!request || request.loads) return {}
-      if (value !== undefined) return respond(context, call, { type: 'response', value })
-      const waits = (request.waits ?? 0) + 1
-      return keepPending(
-        context,
-        call,
-        { ...request, waits },
-        cancelCacheTimeout(call),
-        startTimer(waits * RETRY_MS, 'again', call),
-      )
-    },
-    again: ({ open }, { about }) => {
-      const request = open.get(about)
-      return request && !request.loads ? { effects: getFromCache(about, request.key) } : {}
-    },
-    silent: (context, { about }) => {
-      const request = context.open.get(about)
-      return request?.value === undefined ? load(context, about) : runNextStep(context, about, request)
-    },
-    row: storeLoadedValue,
-    failed: (context, { message: { call } }) => {
-      const key = context.open.get(call)?.key ?? ''
-      const effects = context.settings.keepOnError ? [] : [send('cache', { type: 'delete', key })]
-      return respond(context, call, { type: 'error' }, effects)
-    },
+    read: startRead,
+    hit: handleReadReply,
+    miss: handleReadReply,
+    wait: handleReadReply,
+    row: handleReadReply,
+    again: (context, { about }) => advanceRead(context, about, { type: 'again' }),
+    silent: (context, { about }) =>
+      isRead(context, about)
+        ? advanceRead(context, about, { type: 'silent' })
+        : runNextStep(context, about, context.open.get(about)),
+    failed: (context, event) =>
+      isRead(context, event.message.call)
+        ? handleReadReply(context, event)
+        : respondWithError(context, event.message.call),
     change: startWrite((variant) => WRITE_STEPS[variant] ?? []),
     invalidate: startWrite(() => ['delete']),
     updated: completeStep,
