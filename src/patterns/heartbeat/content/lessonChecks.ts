@@ -1,6 +1,7 @@
 // What the lesson says about its figures, and about the runs that its answers link to.
-import type { AnswerChecks, FigureChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { AnswerChecks, FigureChecks, LinkChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { openInstancesAt } from '../../../pattern-parts/testing/instances.ts'
 import { shownFor } from '../claims/fields.ts'
 import { detectorFields } from '../protocol/detector.ts'
 import { MONITOR } from '../protocol/messages.ts'
@@ -92,4 +93,8 @@ export const showMeChecks: ShowMeChecks = {
     { says: 'Server B is still working', holds: ({ nodes }) => nodes.n3?.state === 'working' },
     { says: 'declares it dead too', holds: (end) => verdictsOf(end).at(-1) === 'n2,n3' },
   ],
+}
+
+export const linkChecks: LinkChecks = {
+  'Open that run during the suspicion': (now) => String(openInstancesAt(now, 'n1', 'alive')) === 'n3: suspected',
 }

@@ -2,11 +2,13 @@
 import { defineRole, operatorOnly } from '../../../pattern-api/role.ts'
 import { detectorFields, detectorMachine } from '../protocol/detector.ts'
 import { serverMachine } from '../protocol/server.ts'
+import { peerInstances } from './peerChart.ts'
 
 const monitor = defineRole({
   title: { en: 'Monitor', fr: 'Moniteur' },
   kind: 'coordinator',
   machine: detectorMachine,
+  instances: peerInstances,
   show: detectorFields.show,
   states: {
     trusting: {

@@ -1,4 +1,4 @@
-// The monitor's failure detector. It declares a server dead after a silence whose length depends on the variant:
+// The monitor's failure detector. It declares a server dead (peerMachine.ts) after a silence that depends on the variant:
 // - `fixed`: the `timeout` parameter.
 // - `phiAccrual`: a timeout learned for each server (phi.ts). As in Akka, a silence that exceeded it is not learned from.
 // - `swim`: the monitor pings each server, and has others probe one that does not respond. A server with no ack by the end of
@@ -6,6 +6,8 @@
 // Simplified: in real SWIM every node probes one peer per period, and suspicions are piggybacked on the pings with incarnation
 // numbers. Here only the monitor probes, it pings every server in each period, and an ack to a later ping clears a suspicion.
 
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
+import type { StateOf } from '../../../pattern-parts/node/instances.ts'
 import { mapValues, withKey } from '../../../pattern-parts/node/records.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
 import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
@@ -13,6 +15,7 @@ import type { Received, Signal } from '../../../sim/node.ts'
 import { between } from '../../../sim/random.ts'
 import type { HeartbeatSettings } from '../parameters.ts'
 import type { Ack, Heartbeat } from './messages.ts'
+import { peerChart, type peerMachine, type Silence } from './peerMachine.ts'
 import { firstIntervals, statisticsOf, timeoutAtThreshold, withInterval } from './phi.ts'
 import { type DetectorTimer, send, startTimer } from './trace.ts'
 
@@ -22,17 +25,10 @@ export const CHECK_INTERVAL_MS = 100
 /** The number of servers asked to probe indirectly, which is k in the SWIM paper. */
 const INDIRECT_PROBES = 2
 
-/** Times are in ms, on the monitor's monotonic clock. */
-interface Peer {
-  /** When the current silence began. In SWIM it is when the suspicion began, or null if there is none. */
-  readonly since: number | null
-  readonly timeoutMs: number
-  readonly isDead: boolean
+interface Peer extends Silence {
+  readonly state: StateOf<typeof peerMachine>
   /** The gaps between its heartbeats, or null before the first heartbeat. */
   readonly intervals: readonly number[] | null
-  /** SWIM: the earliest period whose acks count, and whether one has arrived. */
-  readonly round: number
-  readonly hasAcked: boolean
 }
 
 type Peers = Readonly<Record<string, Peer>>
@@ -48,9 +44,6 @@ interface Detector {
 }
 
 type Result = HandlerResult<Detector>
-
-const updateAll = (peers: Peers, change: (peer: Peer) => Partial<Peer>): Peers =>
-  mapValues(peers, (peer) => ({ ...peer, ...change(peer) }))
 
 function timeoutFor(
   { variant, settings }: Pick<Detector, 'variant' | 'settings'>,
@@ -68,39 +61,48 @@ function onHeartbeat(detector: Detector, { from, elapsed }: Received<Heartbeat>)
   if (!peer) return {}
   const silence = elapsed - (peer.since ?? 0)
   // Heartbeats that queued up while the monitor was paused are all handled in one instant, so their gaps mean nothing.
-  const isOutlier = peer.isDead || silence >= peer.timeoutMs || elapsed === resumedAt
+  const isOutlier = peer.state === 'dead' || silence >= peer.timeoutMs || elapsed === resumedAt
   const learned = peer.intervals && (isOutlier ? peer.intervals : withInterval(peer.intervals, silence))
   const intervals = learned ?? firstIntervals(settings.interval)
   const timeoutMs = timeoutFor(detector, intervals)
-  return { update: { peers: withKey(peers, from, { ...peer, since: elapsed, isDead: false, intervals, timeoutMs }) } }
+  const { state, records } = peerChart.step(from, peer.state, peer, { type: 'heartbeat' })
+  const heard = { ...peer, state, since: elapsed, intervals, timeoutMs }
+  return { update: { peers: withKey(peers, from, heard) }, effects: records }
 }
 
 function checkTimeouts({ peers, settings, checkedAt }: Detector, { elapsed }: Signal<'look'>): Result {
   // A late check means that the monitor itself was paused, and that time does not count as silence. Cassandra's
   // FailureDetector likewise marks no node down after a local pause.
   const pausedMs = settings.doubtsItself ? Math.max(0, elapsed - checkedAt - CHECK_INTERVAL_MS) : 0
-  const checked = updateAll(peers, ({ since, timeoutMs, isDead }) => {
-    if (since === null) return {}
-    const from = Math.min(elapsed, since + pausedMs)
-    return { since: from, isDead: isDead || elapsed - from >= timeoutMs }
+  const effects = [startTimer(CHECK_INTERVAL_MS, 'look')]
+  const checked = mapValues(peers, (before, id) => {
+    if (before.since === null) return before
+    const peer = pausedMs > 0 ? { ...before, since: Math.min(elapsed, before.since + pausedMs) } : before
+    const { state, records } = peerChart.step(id, peer.state, peer, { type: 'check', elapsed })
+    effects.push(...records)
+    return state === peer.state ? peer : { ...peer, state }
   })
   return {
     update: { peers: checked, checkedAt: elapsed, ...(pausedMs >= CHECK_INTERVAL_MS && { resumedAt: elapsed }) },
-    effects: [startTimer(CHECK_INTERVAL_MS, 'look')],
+    effects,
   }
 }
 
 /** Suspects the servers that sent no ack in the last period, and pings every server again. */
 function startPeriod({ peers, round, settings }: Detector, { elapsed }: Signal<'ask'>): Result {
   const next = round + 1
-  const updated = updateAll(peers, ({ hasAcked, since, round: earliest }) =>
-    hasAcked || round === 0
-      ? { hasAcked: false, round: next }
-      : { since: since ?? elapsed, round: since === null ? next : earliest },
-  )
+  const effects: Effect[] = []
+  const updated = mapValues(peers, (peer, id) => {
+    if (round === 0) return { ...peer, round: next }
+    const { state, records } = peerChart.step(id, peer.state, peer, { type: 'periodOver' })
+    effects.push(...records)
+    if (state === 'alive') return { ...peer, hasAcked: false, round: next }
+    return state === peer.state ? peer : { ...peer, state, since: elapsed, round: next }
+  })
   return {
     update: { peers: updated, round: next },
     effects: [
+      ...effects,
       send(Object.keys(peers), { type: 'ping', round: next }),
       startTimer(settings.answerTimeout, 'askOthers'),
       startTimer(settings.interval, 'ask'),
@@ -113,7 +115,7 @@ function probeIndirectly({ peers, round, settings }: Detector, { random }: Signa
   const silent = Object.keys(peers).filter((id) => !peers[id]?.hasAcked)
   return {
     effects: silent.flatMap((about) => {
-      const trusted = Object.keys(peers).filter((id) => id !== about && peers[id]?.since === null)
+      const trusted = Object.keys(peers).filter((id) => id !== about && peers[id]?.state === 'alive')
       const first = between(random, 0, trusted.length - 1)
       const relays = [...trusted.slice(first), ...trusted.slice(0, first)].slice(0, INDIRECT_PROBES)
       return relays.length > 0 ? [send(relays, { type: 'pingReq', about, round })] : []
@@ -123,11 +125,13 @@ function probeIndirectly({ peers, round, settings }: Detector, { random }: Signa
 
 function onAck({ peers }: Detector, { message: { about, round } }: Received<Ack>): Result {
   const peer = peers[about]
-  if (!peer || round < peer.round) return {}
-  return { update: { peers: withKey(peers, about, { ...peer, hasAcked: true, since: null, isDead: false }) } }
+  if (!peer) return {}
+  const { state, records } = peerChart.step(about, peer.state, peer, { type: 'ack', round })
+  if (records.length === 0) return {}
+  return { update: { peers: withKey(peers, about, { ...peer, state, hasAcked: true, since: null }) }, effects: records }
 }
 
-const declaredDead = ({ peers }: Detector) => Object.keys(peers).filter((id) => peers[id]?.isDead)
+const declaredDead = ({ peers }: Detector) => Object.keys(peers).filter((id) => peers[id]?.state === 'dead')
 
 export const detectorMachine = reducerMachine<Detector, Received<Heartbeat | Ack> | DetectorTimer, HeartbeatSettings>({
   id: 'watcher',
@@ -137,7 +141,7 @@ export const detectorMachine = reducerMachine<Detector, Received<Heartbeat | Ack
     const peer: Peer = {
       since: variant === 'swim' ? null : 0,
       timeoutMs: timeoutFor({ settings, variant }, null),
-      isDead: false,
+      state: 'alive',
       intervals: null,
       round: 0,
       hasAcked: false,
@@ -145,12 +149,16 @@ export const detectorMachine = reducerMachine<Detector, Received<Heartbeat | Ack
     const peers = Object.fromEntries(nodes.flatMap((node) => (node.id === id ? [] : [[node.id, peer] as const])))
     return { settings, variant, peers, checkedAt: 0, resumedAt: null, round: 0 }
   },
-  onStart: ({ variant }) => [startTimer(0, 'begin'), ...(variant === 'swim' ? [startTimer(0, 'ask')] : [])],
+  onStart: ({ variant, peers }) => [
+    ...Object.keys(peers).map((id) => peerChart.start(id)),
+    startTimer(0, 'begin'),
+    ...(variant === 'swim' ? [startTimer(0, 'ask')] : []),
+  ],
   on: {
     begin: ({ peers }, { elapsed }) => ({
       update: {
         checkedAt: elapsed,
-        peers: updateAll(peers, ({ since }) => ({ since: since === null ? null : elapsed })),
+        peers: mapValues(peers, (peer) => (peer.since === null ? peer : { ...peer, since: elapsed })),
       },
       effects: [startTimer(CHECK_INTERVAL_MS, 'look')],
     }),
