@@ -1,6 +1,7 @@
 // What the lesson says about its figures and about the runs that its answers link to, and what “Show me” answers.
-import type { AnswerChecks, FigureChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { AnswerChecks, FigureChecks, LinkChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { openInstancesAt } from '../../../pattern-parts/testing/instances.ts'
 import { versionsOn } from '../protocol/fields.ts'
 import { countCopies, lastRead, successesOf } from './walkthroughs/measurements.ts'
 
@@ -96,4 +97,9 @@ export const showMeChecks: ShowMeChecks = {
     { says: 'it times out', holds: ({ metrics }) => metrics.putsUnknown === 1 },
     { says: 'both of them keep the new value', holds: (end) => countCopies(end, 7) === 2 },
   ],
+}
+
+export const linkChecks: LinkChecks = {
+  'Open that run during the repair': (now) =>
+    /read \d+: repairing$/.test(String(openInstancesAt(now, 'r4', 'done', 'answered'))),
 }

@@ -5,12 +5,14 @@ import { KEYS } from '../parameters.ts'
 import { clientFields, clientMachine } from '../protocol/client.ts'
 import { keyField, replicaFields } from '../protocol/fields.ts'
 import { replicaMachine } from '../protocol/replica.ts'
+import { requestInstances } from './requestChart.ts'
 
 export const roles: Readonly<Record<string, Role>> = {
   replica: defineRole({
     title: { en: 'Replica', fr: 'Réplica' },
     kind: 'database',
     machine: replicaMachine,
+    instances: requestInstances,
     possible: ({ hintedHandoff, quorum }) => ({
       ...decidedGuard('hintedHandoffOn', hintedHandoff === true),
       hasHints: hintedHandoff === true || quorum === 'sloppy',

@@ -28,7 +28,7 @@ export interface Request {
   readonly replies: Readonly<Record<string, Versions>>
   /** The value of `versions` when the quorum was reached, or null until then. */
   readonly result: Versions | null
-  readonly hasResponded: boolean
+  readonly state: 'collecting' | 'repairing' | 'answered' | 'done' | 'failed'
 }
 
 export interface ReplicaContext {

@@ -1,5 +1,6 @@
 // How a node coordinates a request (Dynamo §4.5). It contacts the key's replicas, responds to the client once R or W of
 // them have responded, and then waits for the rest until the timeout. A write that misses its quorum is not rolled back.
+// The life of a request is in requestMachine.ts.
 // Simplified: a read contacts all N replicas. Cassandra contacts R, plus one if a response is slow (speculative retry), and
 // sends an unacknowledged repair to another replica. It waits 2 s for a write and 5 s for a read.
 
@@ -15,6 +16,7 @@ import { afterSync, type ReplicaContext, type Request, type Result, storeKey, ve
 import { downtimeMs } from './heartbeats.ts'
 import type { Incoming, Put } from './messages.ts'
 import { repairStaleReplicas } from './repair.ts'
+import { type RequestAction, type RequestEvent, requestChart } from './requestMachine.ts'
 import { clockwise, preferenceList, rangeOf } from './ring.ts'
 import { cancelTimer, type Stored, send, startTimer } from './trace.ts'
 
@@ -28,6 +30,8 @@ const save = ({ requests }: ReplicaContext, request: Request): Result => ({
   update: { requests: requests.set(request.id, request) },
 })
 
+const instanceOf = ({ kind, id }: Request) => `${kind} ${id}`
+
 /** Starts to coordinate a client's request. A duplicate of an open request is ignored. */
 export function coordinate(context: ReplicaContext, event: Incoming<'PUT' | 'GET'>): Result {
   const { from: client, message, elapsed, random } = event
@@ -39,8 +43,8 @@ export function coordinate(context: ReplicaContext, event: Incoming<'PUT' | 'GET
   const replicas = preferenceList(ring, key, copyCount(settings))
   const kind = message.type === 'PUT' ? 'write' : 'read'
   const contacted = settings.fanOut === 'quorum' ? sample(replicas, quorumSize(settings, kind), random) : replicas
-  const progress = { counted: [], responders: [], standIns: {}, replies: {}, result: null, hasResponded: false }
-  const request: Request = { kind, id, client, key, contacted, versions: [], ...progress }
+  const progress = { counted: [], responders: [], standIns: {}, replies: {}, result: null }
+  const request: Request = { kind, id, client, key, contacted, versions: [], state: 'collecting', ...progress }
   // Half of the timeout leaves enough time for a stand-in to respond.
   const replaceAfterMs = Math.max(1, Math.round(settings.requestTimeout / 2))
   const others = contacted.filter((node) => node !== context.id)
@@ -49,7 +53,11 @@ export function coordinate(context: ReplicaContext, event: Incoming<'PUT' | 'GET
     context,
     message.type === 'PUT' ? openWrite(context, request, message) : save(context, request),
     {
-      effects: [startTimer(replaceAfterMs, 'patience', id), startTimer(settings.requestTimeout, 'requestTimeout', id)],
+      effects: [
+        requestChart.start(instanceOf(request), id),
+        startTimer(replaceAfterMs, 'patience', id),
+        startTimer(settings.requestTimeout, 'requestTimeout', id),
+      ],
     },
     (current) => reduceEach(current, {}, others, (next, node) => contact(next, id, node, null)),
     (current) => reduceEach(current, {}, unreachable, (next, node) => replaceReplica(next, id, node, elapsed)),
@@ -103,7 +111,7 @@ export function countResponse(context: ReplicaContext, from: string, response: R
   const request = context.requests.get(id)
   if (!request) return {}
   const { counted, responders, versions, replies } = request
-  return advance(context, {
+  return advance(context, 'reply', {
     ...request,
     counted: addOnce(counted, standsFor ?? from),
     responders: addOnce(responders, from),
@@ -117,27 +125,32 @@ export function countRepair(context: ReplicaContext, id: number, node: string): 
   const request = context.requests.get(id)
   if (!request?.result) return {}
   const repaired = mergeVersions(request.replies[node] ?? [], request.result, context.settings.conflict)
-  return advance(context, { ...request, replies: { ...request.replies, [node]: repaired } })
+  return advance(context, 'repaired', { ...request, replies: { ...request.replies, [node]: repaired } })
 }
 
-/** Saves the request, after taking it as far as the responses allow: fix its result, respond, and close it. */
-function advance(context: ReplicaContext, request: Request): Result {
-  const { readRepair, conflict } = context.settings
-  const { kind, counted, contacted, replies, result, versions } = request
-  const needed = quorumSize(context.settings, kind)
-  if (request.hasResponded)
-    return counted.length === contacted.length ? close(context, request) : save(context, request)
-  if (counted.length < needed) return save(context, request)
-  const isBlocking = kind === 'read' && readRepair === 'blocking'
-  if (result === null) {
-    const repairs = isBlocking ? repairStaleReplicas(context, request) : {}
-    return inOrder(context, repairs, (current) => advance(current, { ...request, result: versions }))
-  }
-  // A blocking read repair waits until R replicas have the result, which makes quorum reads monotonic. Any R will do,
-  // so one crash does not fail the read (Cassandra: BlockingReadRepair).
-  const hasResult = (node: string) => !replies[node] || mergeVersions(replies[node], result, conflict) === replies[node]
-  if (isBlocking && counted.filter(hasResult).length < needed) return save(context, request)
-  return inOrder(context, respond(context, request, true), advance(context, { ...request, hasResponded: true }))
+/** Steps the request's chart, saves the request, and performs the chart's actions. */
+function advance(context: ReplicaContext, type: RequestEvent['type'], before: Request): Result {
+  const { settings } = context
+  const { state, actions, records } = requestChart.step(
+    instanceOf(before),
+    before.state,
+    { request: before, settings },
+    { type },
+  )
+  const request = state === before.state ? before : { ...before, state, result: before.result ?? before.versions }
+  const requests = context.requests.set(request.id, request)
+  const { update = {}, effects = [] } = reduceEach(context, { requests }, actions, (current, action) =>
+    perform(current, request, action),
+  )
+  const result = { update, effects: [...effects, ...records] }
+  return actions.includes('respond')
+    ? inOrder(context, result, (current) => advance(current, 'check', request))
+    : result
+}
+
+function perform(context: ReplicaContext, request: Request, action: RequestAction): Result {
+  if (action === 'repair') return repairStaleReplicas(context, request)
+  return action === 'close' ? close(context, request) : respond(context, request, action === 'respond')
 }
 
 function respond({ settings }: ReplicaContext, { kind, id, client, versions, result }: Request, ok: boolean): Result {
@@ -160,20 +173,14 @@ function close(context: ReplicaContext, request: Request): Result {
   )
 }
 
-/**
- * At half the timeout, suspects and replaces the replicas that have not responded. A blocking repair that is still
- * waiting is extended to every stale replica (Cassandra: maybeSendAdditionalWrites).
- */
+/** At half the timeout, suspects and replaces the replicas that have not responded. */
 export function replaceUnresponsive(context: ReplicaContext, { about: id, elapsed }: TimerFired): Result {
   const request = context.requests.get(id)
   if (!request) return {}
-  const { contacted, counted, standIns, result, hasResponded } = request
+  const { contacted, counted, standIns } = request
   const missing = contacted.filter((node) => !counted.includes(node) && !standIns[node] && node !== context.id)
-  return inOrder(
-    context,
-    result !== null && !hasResponded ? repairStaleReplicas(context, request) : {},
-    suspectUnresponsive(context, request),
-    (current) => reduceEach(current, {}, missing, (next, node) => replaceReplica(next, id, node, elapsed)),
+  return inOrder(context, advance(context, 'halfTimeout', request), suspectUnresponsive(context, request), (current) =>
+    reduceEach(current, {}, missing, (next, node) => replaceReplica(next, id, node, elapsed)),
   )
 }
 
@@ -215,7 +222,6 @@ export function timeOut(context: ReplicaContext, { about: id, elapsed }: TimerFi
     context,
     suspectUnresponsive(context, request),
     reduceEach(context, {}, missing, (current, node) => saveHint(current, request, node, elapsed)),
-    request.hasResponded ? {} : respond(context, request, false),
-    (current) => close(current, request),
+    (current) => advance(current, 'timeout', request),
   )
 }
