@@ -141,6 +141,12 @@ test('what is being typed survives Back, a reload, and a dialog that is dismisse
   await expect(script).toHaveAttribute('aria-invalid', 'true')
   await dismissAndReopen()
   await expect(script).toHaveValue('crash n4 at 4s\ncrsh n5 at 5s')
+  await expect(script).toHaveAttribute('aria-invalid', 'true')
+  await dialog.getByRole('radio', { name: texts.asList }).check({ force: true })
+  await newLine.fill('crash n2 at 6s')
+  await newLine.press('Enter')
+  await dialog.getByRole('radio', { name: texts.asText }).check({ force: true })
+  await expect(script).toHaveValue('crash n4 at 4s\ncrash n2 at 6s\ncrsh n5 at 5s')
 
   await page.goBack()
   await expect(page).toHaveTitle(/Saga/)

@@ -23,6 +23,7 @@ interface Props {
 
 export function FaultLine({ line, index, run, syntax }: Props) {
   const texts = useTexts(faultTexts)
+  // An edit belongs to this very line, so it is dropped when the line changes.
   const field = `line ${index} ${line}`
   const { text: draft = line, error } = useUnapplied(field) ?? {}
   const errorId = useId()

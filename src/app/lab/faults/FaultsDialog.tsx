@@ -15,7 +15,7 @@ import css from './Faults.module.css'
 import { ScriptEditor } from './ScriptEditor.tsx'
 import { type LineSyntax, lineSyntaxOf } from './script.ts'
 import { faultTexts } from './texts.ts'
-import { scriptFieldOf, useUnapplied } from './unappliedText.ts'
+import { SCRIPT_FIELD, useUnapplied } from './unappliedText.ts'
 
 interface Props {
   readonly run: Run
@@ -29,7 +29,7 @@ export function FaultsDialog({ run, pattern }: Props) {
   const syntax = useMemo(() => lineSyntaxOf(run, pattern, lang), [run, pattern, lang])
   const lines = useMemo(() => run.interventions.map(syntax.format), [run, syntax])
   const script = lines.join('\n')
-  const unappliedScript = useUnapplied(scriptFieldOf(run))
+  const unappliedScript = useUnapplied(SCRIPT_FIELD)
   const [mode, setMode] = useState<'list' | 'text'>(unappliedScript ? 'text' : 'list')
   return (
     <Dialog title={texts.title} width="wide" onClose={closeDialog}>
@@ -47,7 +47,7 @@ export function FaultsDialog({ run, pattern }: Props) {
         <CopyButton text={script} title={texts.copyAll} disabled={lines.length === 0} />
       </div>
       {mode === 'text' ? (
-        <ScriptEditor run={run} pattern={pattern} runScript={script} />
+        <ScriptEditor run={run} pattern={pattern} syntax={syntax} runScript={script} />
       ) : (
         <>
           {lines.length === 0 && <p className={css.empty}>{texts.empty}</p>}

@@ -67,6 +67,20 @@ export function countRemoved({ interventions }: ValidatedScript, run: Run): numb
   }).length
 }
 
+/** Returns the run's lines, followed by those that were typed into a script when the run had `formerScript`. */
+export function carryOver(typed: string, formerScript: string, runScript: string, syntax: LineSyntax): string {
+  const known = new Set([...formerScript.split('\n'), ...runScript.split('\n'), ''])
+  const isNew = (line: string) => {
+    const parsed = syntax.parse(line)
+    return !known.has(line) && !('intervention' in parsed && known.has(syntax.format(parsed.intervention)))
+  }
+  const added = typed
+    .split(/\r\n|[\r\n]/)
+    .map((line) => line.trim())
+    .filter(isNew)
+  return [runScript, ...added].join('\n').trimStart()
+}
+
 interface ParsedLine {
   readonly line: number
   readonly text: string
