@@ -79,7 +79,7 @@ function stepsOfEntry({ entry: { key, stored }, read: { event } }: Cached, cache
   if (!event) {
     const says = {
       en: `@${cache} stores an entry for key ${key}, made from one that was cached before the run began.`,
-      fr: `@${cache} stocke une entrée pour la clé ${key}, issue d’une autre mise en cache avant le début de l’exécution.`,
+      fr: `@${cache} stocke une entrée pour la clé ${key}, à partir d’une autre qui était déjà en cache au début de l’exécution.`,
     }
     return [{ event: stored, says }]
   }
