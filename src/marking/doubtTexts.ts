@@ -87,8 +87,8 @@ export function describeConflict(title: string, { cause, entries }: Conflict): L
       fr: `Vous avez saisi un zéro pour « ${title} » dans une partie seulement des lignes de cet étudiant : ${list('fr')}. Sa réponse vaut davantage : saisissez les points qui comptent.`,
     },
     'other-name': {
-      en: `You entered points for “${title}” under only some of these names: ${list('en')}. If this is one student, enter them again.`,
-      fr: `Vous avez saisi des points pour « ${title} » sous une partie seulement de ces noms : ${list('fr')}. S’il s’agit d’un seul étudiant, saisissez-les de nouveau.`,
+      en: `You entered points for “${title}” in only some of these rows, which may be different students’: ${list('en')}. If this is one student, enter them again.`,
+      fr: `Vous avez saisi des points pour « ${title} » dans une partie seulement de ces lignes, qui sont peut-être celles d’étudiants différents : ${list('fr')}. S’il s’agit d’un seul étudiant, saisissez-les de nouveau.`,
     },
     lookalike: {
       en: `You entered points for “${title}” in a row that may be this student’s: ${list('en')}. Enter the points here too.`,
@@ -179,8 +179,8 @@ export function otherAttempt(rows: readonly number[]): LocalizedText {
 export function namesDiffer(rows: readonly number[]): LocalizedText {
   const { en, fr } = listRows(rows)
   return {
-    en: `A mark is empty unless each of the names has earned it: see ${en}.`,
-    fr: `Une note reste vide si elle n’a pas été obtenue sous chacun des noms (voir ${fr}).`,
+    en: `These rows may be different students’, and have not earned the same mark: see ${en}.`,
+    fr: `Ces lignes sont peut-être celles d’étudiants différents, et n’ont pas obtenu la même note (voir ${fr}).`,
   }
 }
 

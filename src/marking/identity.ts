@@ -20,8 +20,10 @@ export interface Identity {
 interface ChosenIdentifier {
   /** The chosen columns must all match, so they make one key. */
   readonly key: string
-  /** Like `nameKeys`, for all the chosen cells together. */
+  /** Like `nameKeys`, for all the chosen cells together, and with each number as `digitsOf` gives it. */
   readonly looseKeys: readonly string[]
+  /** How many of the cells hold a number or an address, rather than words. */
+  readonly codeCount: number
   /** The cells, as in `identifiers`. */
   readonly values: readonly string[]
 }
@@ -59,9 +61,19 @@ function readChosen(cells: readonly string[]): ChosenIdentifier | null {
   const isName = (value: string) => !/[@\d]/.test(value)
   const keys = values.map((value) => (isName(value) ? keyOfName(value) : value.replace(/\s/g, '')))
   if (keys.includes('')) return null
-  const codes = keys.filter((key) => !isName(key))
-  const nameKeys = listNameKeys(values.filter(isName).join(' '))
-  return { key: keys.join('\n'), looseKeys: nameKeys.map((nameKey) => [nameKey, ...codes].join('\n')), values }
+  const codes = keys.filter((key) => !isName(key)).map((code) => (isNumber(code) ? digitsOf(code) : code))
+  const [nameKey = '', ...otherKeys] = listNameKeys(values.filter(isName).join(' '))
+  const looseKeys = [nameKey, ...otherKeys].map((key) => [key, ...codes].join('\n'))
+  return { key: keys.join('\n'), looseKeys, codeCount: codes.length, values }
+}
+
+export function isNumber(value: string): boolean {
+  return !value.includes('@') && /\d/.test(value)
+}
+
+/** Returns a student number without its separators, and the leading zeros that a spreadsheet may drop. */
+export function digitsOf(number: string): string {
+  return number.replace(/^0+|[^\p{L}\p{N}]/gu, '')
 }
 
 function hasThreeUnrelatedNames(rows: readonly Identity[]): boolean {

@@ -9,7 +9,7 @@ import * as texts from './doubtTexts.ts'
 import { itemsOf } from './linkResult.ts'
 import { isLookalike, type Person, splitByName } from './people.ts'
 import type { Doubt } from './reading/submission.ts'
-import { hasAttempt, type JoinedRows, type Student } from './student.ts'
+import { hasAttempt, type JoinedRows, markOf, type Student } from './student.ts'
 
 /** A person's mark for one item or, if it is null, the rows that the teacher should read and why. */
 type Verdict =
@@ -28,8 +28,13 @@ export function reconcile(
   const judged = people.map((person) => {
     const joined = { rows: rowsOf(person), rowsByName: splitByName(person).map(rowsOf) }
     const verdicts = items.map((item): [string, Verdict] => [item, judgePerson(joined, item)])
-    const attempted = verdicts.filter(([item]) => joined.rows.some((row) => hasAttempt(row, item)))
-    return { person, joined, verdicts, attemptedMarks: new Map(attempted.map(([item, { mark }]) => [item, mark])) }
+    const marksOf = (item: string) => joined.rows.flatMap((row) => (hasAttempt(row, item) ? markOf(row, item) : []))
+    return {
+      person,
+      joined,
+      verdicts,
+      attemptedMarks: new Map(items.map((item) => [item, [...new Set(marksOf(item))]])),
+    }
   })
   const candidates = judged
     .flatMap(({ person, joined, verdicts, attemptedMarks }) =>
@@ -42,7 +47,9 @@ export function reconcile(
   return judged.flatMap(({ person, joined, verdicts }) => {
     const lookalikes = candidates.filter((other) => other.person !== person && isLookalike(person, other.identity))
     const compared = verdicts.map(([item, verdict]): [string, Verdict] => {
-      const differing = lookalikes.filter((other) => (other.attemptedMarks.get(item) ?? verdict.mark) !== verdict.mark)
+      const differing = lookalikes.filter((other) =>
+        other.attemptedMarks.get(item)?.some((mark) => mark !== verdict.mark),
+      )
       if (verdict.mark === null || differing.length === 0) return [item, verdict]
       return [item, { mark: null, rows: differing.map(({ student }) => student), explain: texts.lookalikeDiffers }]
     })
@@ -54,7 +61,7 @@ export function reconcile(
   })
 }
 
-/** Several names may be several students, so none of them gets a mark that only another has earned. */
+/** Several names, or namesakes, may be several students, so none of them gets a mark that only another has earned. */
 function judgePerson({ rows, rowsByName }: JoinedRows, item: string): Verdict {
   const verdict = judgeRows(rows, item)
   if (rowsByName.length < 2 || !rows.some((row) => hasAttempt(row, item))) return verdict

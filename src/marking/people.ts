@@ -2,7 +2,7 @@
 //
 // Invariant: the rows of a person have the same value of the identifier that the teacher chose. Without that choice, they
 // are joined by identifiers, and every pair of them agrees. Nothing here depends on the order of the rows.
-import { chosenKeysOf, type Identity, listByKey, listKeys, readIdentities } from './identity.ts'
+import { chosenKeysOf, digitsOf, type Identity, isNumber, listByKey, listKeys, readIdentities } from './identity.ts'
 import { areRelated, haveSameWords, isSameName } from './reading/names.ts'
 import type { Submission } from './reading/submission.ts'
 
@@ -24,13 +24,21 @@ function splitIntoPeople(group: readonly Identity[]): Person[] {
 
 /**
  * Returns a person's named rows, by name. A chosen identifier can join several names: a nickname, or a classmate who
- * mistyped their number. “A. Lee” is a name of its own if it could stand for two others.
+ * mistyped their number. “A. Lee” is a name of its own if it could stand for two others, and so is each namesake's.
  */
 export function splitByName(person: Person): Person[] {
   const named = person.filter(({ name }) => name !== '')
-  return connect(named, (a) => named.filter((b) => haveOneName(a, b))).flatMap((rows) =>
-    holdsForAllPairs(rows, haveOneName) ? [rows] : connectByKeys(rows, ({ nameKeys }) => [...nameKeys]),
+  const areOne = (a: Identity, b: Identity) => haveOneName(a, b) && !areNamesakes(a, b)
+  return connect(named, (a) => named.filter((b) => areOne(a, b))).flatMap((rows) =>
+    holdsForAllPairs(rows, areOne)
+      ? [rows]
+      : connectByKeys(rows, ({ nameKeys, identifiers }) => [String([nameKeys[0], identifiers])]),
   )
+}
+
+/** Whether only a chosen name joins two rows that their student numbers tell apart. */
+function areNamesakes(a: Identity, b: Identity): boolean {
+  return a.chosen?.codeCount === 0 && numbersDiffer(a, b) && !sharesIdentifier(a, b, () => true)
 }
 
 /** Whether a row that was not joined to a person may be theirs after all, with a typing mistake or a second address. */
@@ -41,7 +49,8 @@ export function isLookalike(person: Person, b: Identity): boolean {
     const settled = a.chosen && b.chosen && !areRelated(a.words, b.words) ? a.chosen.values : []
     if (!identifiersDiffer(a, b) && areJoined(a, b, settled)) return true
     if (sharesIdentifier(a, b, () => true) && haveOneName(a, b)) return true
-    if (a.chosen && b.chosen) return overlap(a.chosen.looseKeys, b.chosen.looseKeys)
+    // A word in place of a number or an address, such as "unknown", tells nobody apart.
+    if (a.chosen && a.chosen.codeCount === b.chosen?.codeCount) return overlap(a.chosen.looseKeys, b.chosen.looseKeys)
     return overlap(a.nameKeys, b.nameKeys) && (a.isChosen || !numbersDiffer(a, b))
   })
 }
@@ -76,20 +85,16 @@ function areJoined(a: Identity, b: Identity, ignored: readonly string[] = []): b
 }
 
 /** A cell that one of the rows leaves blank is no difference. */
-function identifiersDiffer(a: Identity, b: Identity, counts = (value: string) => value !== ''): boolean {
-  return a.identifiers.some((value, column) => {
-    const other = b.identifiers[column] ?? ''
-    return value !== other && counts(value) && counts(other)
-  })
+function identifiersDiffer(a: Identity, b: Identity): boolean {
+  return a.identifiers.some((value, column) => value !== '' && ![value, ''].includes(b.identifiers[column] ?? ''))
 }
 
 /** A student can have two addresses, but only one number. */
 function numbersDiffer(a: Identity, b: Identity): boolean {
-  return identifiersDiffer(a, b, isNumber)
-}
-
-function isNumber(value: string): boolean {
-  return !value.includes('@') && /\d/.test(value)
+  return a.identifiers.some((value, column) => {
+    const other = b.identifiers[column] ?? ''
+    return value !== other && isNumber(value) && isNumber(other) && digitsOf(value) !== digitsOf(other)
+  })
 }
 
 function overlap(a: readonly string[], b: readonly string[]): boolean {

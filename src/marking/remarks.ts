@@ -1,7 +1,7 @@
 // What a row tells the teacher besides its marks. A doubt that they have decided asks for nothing more.
 import { describeDoubts, needsMarkingByHand } from './doubts.ts'
 import type { Score } from './score.ts'
-import { listNames, type Student } from './student.ts'
+import { hasNamesakes, listNames, type Student } from './student.ts'
 import * as texts from './texts.ts'
 
 /** Returns the items for which the teacher has not entered points that count. */
@@ -27,7 +27,9 @@ export function describeOtherRows(student: Student, items: readonly string[], sc
     isDecided ? fact : { ...advice, en: `${fact.en} ${advice.en}`, fr: `${fact.fr} ${advice.fr}` }
   const names = listNames(student)
   const remarks: texts.Advice[] = []
-  if (sameStudent && names.length > 1)
+  if (sameStudent && hasNamesakes(student))
+    remarks.push(advise(texts.namesakesIn(sameStudent.rows), texts.chooseNumber))
+  else if (sameStudent && names.length > 1)
     remarks.push(advise(texts.severalNamesIn(sameStudent.rows, names), texts.addNameToIdentifier))
   else if (sameStudent) remarks.push(texts.sameStudentIn(sameStudent.rows))
   if (lookalikes)

@@ -1,5 +1,6 @@
 // One marked row of a class.
 import { isAttempt, itemsOf, type LinkResult } from './linkResult.ts'
+import { keyOfName } from './reading/names.ts'
 import type { Submission } from './reading/submission.ts'
 
 export interface Student extends Omit<Submission, 'links' | 'hashes' | 'hasAddress' | 'identifiers'> {
@@ -54,9 +55,19 @@ export function listNames({ sameStudent }: Student): string[] {
   return sameStudent?.rowsByName.map(longestIn) ?? []
 }
 
+/** Whether a chosen name has joined rows that their student numbers tell apart. */
+export function hasNamesakes(student: Student): boolean {
+  const names = listNames(student)
+  return new Set(names.map(keyOfName)).size < names.length
+}
+
 /** Names a student in a list that has one line for each. A row without a name has its identifier instead, or ''. */
 export function fullNameOf(student: Student): string {
-  return listNames(student).join(' / ') || student.name
+  const ids = hasNamesakes(student)
+    ? student.sameStudent?.rowsByName.map(([first]) => first?.id || first?.otherIds[0])
+    : undefined
+  const names = listNames(student).map((name, index) => (ids?.[index] ? `${name} (${ids[index]})` : name))
+  return names.join(' / ') || student.name
 }
 
 /** The file in which Moodle's archive keeps what the student typed. */

@@ -117,7 +117,7 @@ test.each([
     const decisions = { points: POINTS, missingAsZero: false, adjustments: adjust(students[0], give(typed)) }
     const csv = marksAsCsv({ engine: '', challenges: [ITEM], students, identical: [] }, 'en', decisions)
     const [row = {}] = csvParse(csv.slice(1))
-    return /decide|enter the points|a mark is/i.test(Object.values(row).join(' '))
+    return /decide|enter the points|a mark is|same mark/i.test(Object.values(row).join(' '))
   }
   expect(['', 'x', '5', '3', '0'].map(asksAfter)).toEqual([true, true, true, false, false])
 })

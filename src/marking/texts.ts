@@ -307,8 +307,22 @@ export function severalNamesIn(rows: readonly { readonly row: number }[], names:
 }
 
 export const addNameToIdentifier: Advice = {
-  en: 'If this is one student, enter the points where a mark is empty. Otherwise, choose the name as an identifier too.',
-  fr: 'S’il s’agit d’un seul étudiant, saisissez les points là où la note est vide. Sinon, choisissez aussi le nom comme identifiant.',
+  en: 'If this is one student, enter the points where a mark is empty. Otherwise, once you have checked all such rows, choose the name as an identifier too.',
+  fr: 'S’il s’agit d’un seul étudiant, saisissez les points là où la note est vide. Sinon, après avoir vérifié tous les cas semblables, choisissez aussi le nom comme identifiant.',
+  choice: 'id',
+}
+
+export function namesakesIn(rows: readonly { readonly row: number }[]): LocalizedText {
+  const { en, fr } = listRows(rows.map(({ row }) => row))
+  return {
+    en: `The same name appears with different student numbers in ${en}, which are marked together.`,
+    fr: `Le même nom figure avec des numéros d’étudiant différents aux ${fr}, qui sont notées ensemble.`,
+  }
+}
+
+export const chooseNumber: Advice = {
+  en: 'If this is one student, enter the points where a mark is empty. Otherwise, choose the student number as the identifier.',
+  fr: 'S’il s’agit d’un seul étudiant, saisissez les points là où la note est vide. Sinon, choisissez le numéro d’étudiant comme identifiant.',
   choice: 'id',
 }
 
@@ -324,14 +338,14 @@ export function mayBeSameStudent(rows: readonly { readonly row: number }[]): Loc
 }
 
 export const chooseIdentifier: Advice = {
-  en: 'Enter the points where a mark is empty or, to say whether they are one student, choose the identifier.',
-  fr: 'Saisissez les points là où la note est vide ou, pour indiquer s’il s’agit du même étudiant, choisissez l’identifiant.',
+  en: 'Enter the points where a mark is empty, or say who is who by choosing the identifier.',
+  fr: 'Saisissez les points là où la note est vide, ou indiquez qui est qui en choisissant l’identifiant.',
   choice: 'id',
 }
 
 export const correctFile: LocalizedText = {
-  en: 'Enter the points where a mark is empty or, if they are one student, correct your file.',
-  fr: 'Saisissez les points là où la note est vide ou, s’il s’agit du même étudiant, corrigez votre fichier.',
+  en: 'Enter the points where a mark is empty. To join these rows instead, give them the same identifier in your file.',
+  fr: 'Saisissez les points là où la note est vide. Pour réunir plutôt ces lignes, donnez-leur le même identifiant dans votre fichier.',
 }
 
 export const noUsableIdentifier: LocalizedText = {

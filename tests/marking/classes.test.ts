@@ -192,7 +192,7 @@ describe.each([[[]], [['Name']], [['Email']], [['Student number']], [['Student n
         const students = await markForm(drawn)
         const points = new Map(drawn.items.map(({ id }) => [id, 1]))
         const [, ...lines] = csvParseRows(namesAndMarksAsCsv(students, 'en', { points, missingAsZero: true }))
-        const listed = lines.flatMap(([names = '']) => names.replace(/ \(.*\)$/, '').split(' / ')).map(sortWords)
+        const listed = lines.flatMap(([names = '']) => names.replace(/ \(.*?\)/g, '').split(' / ')).map(sortWords)
         expect(new Set(listed)).toEqual(new Set(drawn.rows.map(({ name }) => sortWords(name))))
 
         const [byDefault, withTick] = [marksOf(students, drawn, false), marksOf(students, drawn, true)]

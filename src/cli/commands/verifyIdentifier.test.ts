@@ -157,13 +157,32 @@ test.each([
   ['an initial with the same number', 'C --id Name', ['Dan Roy;;101;solved', 'D. Roy;;101;failed']],
   ['a nickname with the same number', 'C --id Name', ['Daniel Roy;;101;solved', 'Dan;;101;failed']],
   ['a misspelling with the same number', 'C --id Name', ['Dan Roy;;101;solved', 'Dan Riy;;101;failed']],
+  ['two misspelt words with the same number', 'C --id Name', ['Jon Smyth;;101;solved', 'John Smith;;101;failed']],
+  ['a word in place of a number', 'C', ['Dan;;unknown;solved', 'Dan;;101;failed']],
+  ['a number without its leading zero', 'C', ['Dan;;0101;solved', 'Dan;;101;failed']],
   ['a blank address with another number', 'Email', ['Dan;d@x.test;101;solved', 'Dan;;110;failed']],
   ['a name without its apostrophe', 'Name', ['Al O’Neil;;;solved', 'ONeil Al;;;failed']],
   ['a name without its space', 'Name', ['Al da Silva;;;solved', 'Al Dasilva;;;failed']],
 ])('%s keeps its line and is compared, with --id %s', async (_, id, rows) => {
   const file = table('Name;Email;Student number;Link', ...rows)
   expect(await listTotals(file, `--id ${id}`)).toEqual(Array(2).fill(expect.stringMatching(/ = $/)))
-  expect((await runCommand(`${COMMAND} --id ${id}`, { in: file })).out).toMatch(/\(row 3\).*correct your file/)
+  expect((await runCommand(`${COMMAND} --id ${id}`, { in: file })).out).toMatch(
+    /\(row 3\).*same identifier in your file/,
+  )
+})
+
+test('a row is compared with each attempt of another, even if that one’s own mark is empty', async () => {
+  const file = table('Name;Email;Link', 'Ann Reed;a@x.test;solved', 'Ann Reed;;failed', 'Annie Reed;a@x.test;failed')
+  expect(await listTotals(file, '--id Email')).toEqual(['Ann Reed / Annie Reed = ', 'Ann Reed = '])
+})
+
+test('the name does not hide namesakes whose numbers differ, unless they share an address', async () => {
+  const headings = 'Name;Email;Student number;Link'
+  const file = table(headings, 'Wei Li;;101;solved', 'Wei Li;;102;', 'Al;a@x.test;103;solved', 'Al;a@x.test;130;')
+  const noAddresses = table('Name;Student number;Link', 'Wei Li;101;solved', 'Wei Li;102;')
+  expect(await listTotals(file, '--id Name')).toEqual(['Wei Li (101) / Wei Li (102) = ', 'Al = 1'])
+  expect((await runCommand(`${COMMAND} --id Name`, { in: noAddresses })).out).toContain('choose the student number')
+  expect(await listTotals(noAddresses, '--id B')).toEqual(['Wei Li (101) = 1', 'Wei Li (102) = 0'])
 })
 
 test('a first and a last name that are swapped keep their lines, and are compared', async () => {

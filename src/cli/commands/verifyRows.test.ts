@@ -80,6 +80,7 @@ test.each([
   ['keeps namesakes from merging', [`Wei Wang; n/a; 1; ${FIRST}`, 'Wei Wang; n/a; 2; '], '10 ?0'],
   ['tells apart namesakes with no address', [`Wei Wang; ; 1; ${FIRST}`, `Wei Wang; ; 2; ${FAILED}`], '10 00'],
   ['tells apart namesakes with two addresses', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; b@x.test; 2; ${FAILED}`], '10 00'],
+  ['is compared without its leading zero', [`Ann; ; 01; ${FIRST}`, `Ann; ; 1; ${FAILED}`], '?0 ?0'],
   ['gives away a second address', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; b@x.test; 1; ${SECOND}`], '1? ?1'],
   ['is enough without an address', [`Gil Orr; g@x.test; 1; ${FIRST}`, `Orr Gil; ; 1; ${SECOND}`], '11 11'],
   ['does not merge two names', [`Gil Orr; g@x.test; 1; ${FIRST}`, `Hal Poe; ; 1; ${SECOND}`], '1? ?1'],

@@ -12,7 +12,7 @@ export function isSameName(a: Words, b: Words): boolean {
 /** Whether the words of two names pair off one to one, in any order. An initial pairs with its word. */
 export function haveSameWords(a: Words, b: Words): boolean {
   // Most names fail this quick test, and a class that shares an address has every pair of them compared.
-  if (!a.every((word) => resemblesOneOf(word, b))) return false
+  if (!a.every((word) => b.some((other) => other.startsWith(word) || word.startsWith(other)))) return false
   // Longer words choose first, and take their equal if they can, so that no initial is used up needlessly.
   const words = [...a].sort((first, second) => second.length - first.length)
   const unpaired = [...b].sort((first, second) => second.length - first.length)
@@ -24,13 +24,10 @@ export function haveSameWords(a: Words, b: Words): boolean {
   return unpaired.length === 0
 }
 
-/** Whether two names have a word in common, which one of them may shorten. */
+/** Whether one name could be the other, misspelt or as a nickname: they have a word in common, or their initials. */
 export function areRelated(a: Words, b: Words): boolean {
-  return a.some((word) => resemblesOneOf(word, b))
-}
-
-function resemblesOneOf(word: string, others: Words): boolean {
-  return others.some((other) => other.startsWith(word) || word.startsWith(other))
+  const initialsOf = (words: Words) => words.map(([initial = '']) => initial)
+  return a.some((word) => b.includes(word)) || isSameName(initialsOf(a), initialsOf(b))
 }
 
 function standsFor(word: string, other: string): boolean {

@@ -155,7 +155,7 @@ test('a teacher says which rows are one student, keeps their entries, and gets o
   await page.goto('./#/marking')
   await choose(page, 'Choose a file', [textFile('form.csv', answers)])
   await tick(page, /two leaders/)
-  await expect(otherEve).toContainText(/same name or identifier .*\(row 2\).*choose the identifier.*1 \/ 1/)
+  await expect(otherEve).toContainText(/same name or identifier .*\(row 2\).*choosing the identifier.*1 \/ 1/)
   await page.getByRole('button', { name: /^Adjust .* Eve Hart/ }).click()
   await page.getByRole('textbox', { name: /two leaders.*Eve Hart/ }).fill('0.5')
   await expect(otherEve).toContainText(/0\.5 \/ 1 \(row 2\).*Mark by hand/)
