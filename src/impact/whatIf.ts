@@ -14,7 +14,8 @@ import { startTime } from '../sim/intervention.ts'
 import type { Run } from '../sim/run.ts'
 import { formatDuration } from '../text/durations.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
-import { joinSentences, toSentence, withLeadIn } from '../text/sentences.ts'
+import { joinSentences, toSentence } from '../text/sentences.ts'
+import { type ComparedEnds, compareEnds, isSameStatus } from './baselineEnd.ts'
 import { countLines, findCancelledLines, nameStoryLines } from './cancelledLines.ts'
 import { type Consequence, findConsequences } from './consequences.ts'
 import { createObserver } from './observer.ts'
@@ -30,9 +31,8 @@ import {
 } from './runResult.ts'
 import { haveSameMessages } from './sameMessages.ts'
 import { findSettledEnd } from './settledEnd.ts'
-import { firstSentenceOf } from './status/fitSentences.ts'
 
-export interface WhatIfOutcome {
+export interface WhatIfOutcome extends ComparedEnds {
   readonly says: LocalizedText
   /** The instant that it describes. The page extends the run up to there. */
   readonly until: number
@@ -42,7 +42,7 @@ export interface WhatIfOutcome {
   readonly tellsStatus?: true
   /** The events that a fault or a repair has led to, in order of time. */
   readonly consequences?: readonly Consequence[]
-  /** Set if a setting alters no message. */
+  /** Set if the change alters no message. */
   readonly isIdle?: true
 }
 
@@ -53,9 +53,13 @@ const YOUR_CHANGE: LocalizedText = { en: 'your change', fr: 'votre modification'
 /** For several lines, and after a setting: the baseline keeps the user's settings, so it says nothing about those. */
 const YOUR_LINES: LocalizedText = { en: 'your faults and repairs', fr: 'vos pannes et réparations' }
 
-const SAME_MESSAGES: LocalizedText = {
-  en: 'Your change alters no message and no response in this run.',
-  fr: 'Votre modification ne change aucun message ni aucune réponse dans cette exécution.',
+/** It needs no baseline beside it. */
+const IDLE: Answer = {
+  says: {
+    en: 'Your change alters no message and no response in this run.',
+    fr: 'Votre modification ne change aucun message ni aucune réponse dans cette exécution.',
+  },
+  isIdle: true,
 }
 
 const SAME_STATUS: LocalizedText = {
@@ -87,7 +91,9 @@ export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOu
     const answer = answerTakeOver(before, after, pattern, own, haveSameSettings(story, run, pattern))
     return { ...answer, until, consequences }
   }
-  const answer = answerChange(playAsLong(story), after, pattern)
+  const before = playAsLong(story)
+  const headline = answerChange(before, after, pattern)
+  const answer = headline.isIdle ? headline : { ...headline, ...compareEnds(before.status, after.status, YOUR_CHANGE) }
   const cancelled = findCancelledLines(story, run)
   if (cancelled.length === 0) return { ...answer, until }
   const { en, fr } = nameStoryLines(cancelled, story, pattern)
@@ -136,33 +142,18 @@ function answerTakeOver(
   const difference = hasFault ? count?.kind === 'harm' && count : (findKeptClaim(before, after) ?? count)
   const comparison = difference && (areSeveral ? againstBaseline(difference) : withChange(change, difference))
   const claim = findNewViolation(before, after)?.claim
-  if (claim) return { says: joinSentences([tellViolation(claim, after.run, pattern), comparison]), claim: claim.id }
-  const isSame = level === before.status.level && says.en === before.status.says.en
-  if (isSame && hasStorySettings && haveSameMessages(before.run, after.run, pattern)) return { says: SAME_MESSAGES }
-  const leadIn = { en: `With or without ${change.en}`, fr: `Avec ou sans ${change.fr}` }
-  const status = isSame && level !== 'working' ? withLeadIn(leadIn, says) : markSharedLoss(says, before.status, change)
-  return { says: joinSentences([status, comparison]), tellsStatus: true }
+  const ends = compareEnds(before.status, after.status, change)
+  if (claim)
+    return { says: joinSentences([tellViolation(claim, after.run, pattern), comparison]), claim: claim.id, ...ends }
+  if (hasStorySettings && isSameStatus(before.status, after.status) && haveSameMessages(before.run, after.run, pattern))
+    return IDLE
+  return { says: joinSentences([says, comparison]), tellsStatus: true, ...ends }
 }
 
 function againstBaseline({ clause }: Difference): LocalizedText {
   return {
     en: `Compared with a run without ${YOUR_LINES.en}, ${clause.en}.`,
     fr: `Par rapport à une exécution sans ${YOUR_LINES.fr}, ${clause.fr}.`,
-  }
-}
-
-/** Returns a status in which the work that the baseline has lost too does not pass for an effect of the change. */
-function markSharedLoss({ en, fr }: LocalizedText, baseline: Status, change: LocalizedText): LocalizedText {
-  if (!baseline.isRecovered) return { en, fr }
-  const loss = firstSentenceOf(baseline.says)
-  const mark = (text: string, shared: string, words: string) =>
-    text
-      .split(/(?<=\.) /)
-      .map((sentence) => (sentence === shared ? `${sentence.slice(0, -1)}, ${words}.` : sentence))
-      .join(' ')
-  return {
-    en: mark(en, loss.en, `with or without ${change.en}`),
-    fr: mark(fr, loss.fr, `avec ou sans ${change.fr}`),
   }
 }
 
@@ -209,10 +200,11 @@ function answerChange(before: Played, after: Played, pattern: Pattern): Answer {
   if (main?.compares === 'times') return { ...withStatus(status, withChange(YOUR_CHANGE, main, other)), ...remaining }
   if (main && other?.compares) return withStatus(withChange(YOUR_CHANGE, main), status)
   if (main) return { says: withChange(YOUR_CHANGE, main, other), ...remaining }
-  if (haveSameMessages(before.run, after.run, pattern)) return { says: SAME_MESSAGES }
+  if (haveSameMessages(before.run, after.run, pattern)) return IDLE
   const [claim] = after.violated
-  // Alone, the story's own status would pass for the effect of the change.
-  if (!claim) return status.en === before.status.says.en ? withStatus(SAME_STATUS, status) : withStatus(status)
+  // The panel leaves out a baseline that works, and its status would then pass for the effect of the change.
+  const isStoryStatus = before.status.level === 'working' && isSameStatus(before.status, after.status)
+  if (!claim) return withStatus(isStoryStatus ? SAME_STATUS : undefined, status)
   const { en, fr } = quote(claim.title)
   const says = {
     en: `Your change violates no further claim, and ${en} is violated with or without it.`,

@@ -34,11 +34,12 @@ function describeLatest({ marks, endedAt }: RequestLog, t: number): string {
   return `In the last 3 s, ${latest.filter((mark) => mark === 'succeeded').length} of ${latest.length} requests succeeded.`
 }
 
-/** Returns the answer, and then its list of events. */
+/** Returns the answer, its list of events, and what the panel adds. The baseline's own sentence is only a status. */
 function sayWhatIf({ story, run }: WhatIfCase, pattern: Pattern): Saying[] {
-  const { says, consequences = [] } = describeWhatIf(story, run, pattern)
+  const { says, consequences = [], baseline } = describeWhatIf(story, run, pattern)
   const list = (lang: 'en' | 'fr') => `[events] ${consequences.map((event) => event.says[lang]).join(' / ')}`
-  return [says, { en: list('en'), fr: list('fr') }]
+  const beside = baseline ? `${baseline.status === 'same' ? 'same' : 'own'} status without ${baseline.change.en}` : ''
+  return [says, { en: list('en'), fr: list('fr') }, inBothLanguages(`[baseline] ${beside}`)]
 }
 
 async function sayNextStep({ run }: NextStepCase, pattern: Pattern): Promise<Saying[]> {

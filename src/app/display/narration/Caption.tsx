@@ -44,7 +44,7 @@ const STATUS_MIN_S = 3
 
 /** `runName` is that of the open run, if another is drawn beside it. */
 export function Caption({ pattern, topology, runName }: Props & { readonly runName?: string }) {
-  const whatIf = useChangedStory(pattern)
+  const whatIf = useChangedStory()
   const outcome = useWhatIfAnswer(whatIf)
   // A “what if?” has its sentence however the playhead got to its end.
   const isWhatIfOver = useAtPlayhead(({ t }) => whatIf !== null && t >= whatIf.run.until)

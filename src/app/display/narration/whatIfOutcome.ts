@@ -2,13 +2,13 @@
 import { useEffect, useMemo, useState } from 'react'
 import { create } from 'zustand'
 import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
-import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { isSameUpToEnd } from '../../../runs/scripts/situationOf.ts'
 import { playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { createWhatIfRunner } from '../../../worker/impactRunner.ts'
 import type { WhatIfJob } from '../../../worker/protocol.ts'
+import { useAtPlayhead } from '../playback/useFrame.ts'
 import { createJobSlot } from '../status/jobSlot.ts'
 import { useOwnEditCount } from '../status/statusStore.ts'
 
@@ -19,13 +19,14 @@ const useAnswer = create<{ readonly run: Run | null; readonly outcome: WhatIfOut
 }))
 
 /** Returns the open run and its story's own, or null unless it is a “what if?” in which something has been changed. */
-export function useChangedStory(pattern: Pattern): WhatIfJob | null {
+export function useChangedStory(): WhatIfJob | null {
+  const pattern = useSession((session) => session.pattern)
   const story = useSession(({ opening }) => opening.whatIf && opening.story)
   const run = useSession((session) => session.run)
   const isOtherRun = useOwnEditCount((count) => count !== null)
   return useMemo(() => {
     // Another design is another pattern, with claims of its own.
-    if (!run || !story || isOtherRun || run.design !== story.design) return null
+    if (!run || !pattern || !story || isOtherRun || run.design !== story.design) return null
     return isSameUpToEnd(run, story, pattern) ? null : { story, run }
   }, [pattern, story, run, isOtherRun])
 }
@@ -34,9 +35,17 @@ export function useWhatIfAnswer(job: WhatIfJob | null): WhatIfOutcome | 'pending
   return useAnswer(({ run, outcome }) => job && (run === job.run ? outcome : 'pending'))
 }
 
+/** Returns the answer to the open “what if?” while the playhead is at its end. */
+export function useFinalAnswer(): WhatIfOutcome | null {
+  const job = useChangedStory()
+  const outcome = useWhatIfAnswer(job)
+  const isOver = useAtPlayhead(({ t }) => job !== null && t >= job.run.until)
+  return isOver && outcome !== 'pending' ? outcome : null
+}
+
 /** Keeps the answer up to date. It extends the run until the system has settled, and takes along a playhead at its end. */
-export function useWhatIfWatch(pattern: Pattern): void {
-  const changed = useChangedStory(pattern)
+export function useWhatIfWatch(): void {
+  const changed = useChangedStory()
   const job = useWhatIfAnswer(changed) === 'pending' ? changed : null
   const outcome = useWhatIfOutcome(job)
   useEffect(() => {

@@ -15,6 +15,9 @@ const en = {
   storyLineCount: (count: number) => `${count}\u00a0more events (part of the story).`,
   /** Says which of two runs the status is about. */
   about: (run: string) => `Status of “${run}”`,
+  /** `run` is empty unless two runs are compared. */
+  without: (change: string, run: string) => (run ? `“${run}” without ${change}` : `Without ${change}`),
+  sameStatus: 'The status is the same.',
   /** `summary` counts the violated claims, and `title` and `time` are those of the first. */
   violation(summary: string, count: number, title: string, time?: string) {
     const when = time ? ` at ${time}` : ''
@@ -47,6 +50,8 @@ const fr: typeof en = {
   storyLine: (line) => `${withoutFullStop(line)} (prévu par l’histoire).`,
   storyLineCount: (count) => `${count}\u00a0autres événements (prévus par l’histoire).`,
   about: (run) => `État de «\u202f${run}\u202f»`,
+  without: (change, run) => (run ? `«\u202f${run}\u202f» sans ${change}` : `Sans ${change}`),
+  sameStatus: 'L’état du système est le même.',
   violation(summary, count, title, time) {
     const when = time ? ` à ${time}` : ''
     const claim = `«\u202f${title}\u202f»`

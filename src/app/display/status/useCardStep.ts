@@ -10,6 +10,7 @@ import { useSession } from '../../../session/store.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { stripBackticks } from '../../../text/markup.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
+import { useChangedStory, useWhatIfAnswer } from '../narration/whatIfOutcome.ts'
 import { useOffer } from './statusStore.ts'
 import { statusTexts } from './texts.ts'
 import type { RepairAction } from './useRepair.ts'
@@ -38,10 +39,13 @@ export function useCardStep(isViolated: boolean): CardStep | null {
   const { language, page } = useMessages()
   const { step, hasFailed } = useOffer()
   const purpose = useSafeguardPurpose()
+  const answer = useWhatIfAnswer(useChangedStory())
   if (hasFailed)
     return { kind: 'failed', note: statusTexts[language].stepFailed, button: { label: page.retry, action: 'retry' } }
 
-  const nextStep = step && describeNextStep(step, language)
+  // If the run ends at its baseline's level, the user's change is not what did the harm.
+  const isHarmless = answer === 'pending' || answer?.isIdle || answer?.endsAtSameLevel
+  const nextStep = step && !(step.kind === 'setting' && isHarmless) ? describeNextStep(step, language) : null
   const isInTrouble = isViolated || (step !== null && CURES.includes(step.kind))
   // In trouble, the user needs a way out, and not a safeguard's purpose.
   if (isInTrouble) return nextStep

@@ -19,7 +19,7 @@ import css from './ScriptNote.module.css'
 export function ScriptNote({ pattern }: { readonly pattern: Pattern }) {
   const texts = useTexts(statusTexts)
   const wording = useWording()
-  const job = useChangedStory(pattern)
+  const job = useChangedStory()
   const next = useMemo(() => (job ? findNextLines(job.story, job.run, pattern) : []), [job, pattern])
   if (!job || !hasStoppedScript(job.story, job.run, pattern)) return null
   const labels = next.map((line) => describeAction(line, wording))

@@ -3,6 +3,7 @@ import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { openSide } from '../../../session/side.ts'
 import { useSession } from '../../../session/store.ts'
 import { useVariantTitle } from '../../display/narration/useVariantTitle.ts'
+import { useFinalAnswer } from '../../display/narration/whatIfOutcome.ts'
 import { StatusCard } from '../../display/status/StatusCard.tsx'
 import { statusTexts } from '../../display/status/texts.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
@@ -11,10 +12,12 @@ import { useViolation } from '../claims/useViolation.ts'
 import { RequestLine } from '../ownRequest/RequestLine.tsx'
 import css from './StatusSection.module.css'
 import { takeStep } from './takeStep.ts'
+import { WithoutChange } from './WithoutChange.tsx'
 
 export function StatusSection({ pattern }: { readonly pattern: Pattern }) {
   const texts = useTexts(statusTexts)
   const violation = useViolation(pattern)
+  const baseline = useFinalAnswer()?.baseline
   const layout = useCompact() ? 'brief' : 'panel'
   // In a pair, it is about the open run, like the caption.
   const isPair = useSession(({ comparison }) => comparison?.pair !== undefined)
@@ -26,6 +29,7 @@ export function StatusSection({ pattern }: { readonly pattern: Pattern }) {
       <div className={css.frame} data-layout={layout}>
         <StatusCard layout={layout} violation={violation} onStep={(step) => takeStep(step, pattern)} />
       </div>
+      {baseline && <WithoutChange {...baseline} />}
       <RequestLine layout={layout} />
     </section>
   )

@@ -26,7 +26,7 @@ export function StatusWatch({ pattern }: { readonly pattern: Pattern }) {
   const firstFaultUs = useMemo(() => (run ? firstFaultTime(run, pattern) : Number.POSITIVE_INFINITY), [run, pattern])
   const hasCard = useNeedsCard(run, firstFaultUs < Number.POSITIVE_INFINITY)
   const violation = useViolation(pattern)
-  useWhatIfWatch(pattern)
+  useWhatIfWatch()
   return (
     <>
       {run && hasCard && <Watch run={run} firstFaultUs={firstFaultUs} isViolated={violation !== undefined} />}

@@ -10,6 +10,7 @@ import { suggestionOf } from '../../../session/suggestion.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useSideNames } from '../../display/comparison/useSideNames.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
+import { useFinalAnswer } from '../../display/narration/whatIfOutcome.ts'
 import { StatusCard } from '../../display/status/StatusCard.tsx'
 import { useHasCard, useOwnEditCount } from '../../display/status/statusStore.ts'
 import { statusTexts } from '../../display/status/texts.ts'
@@ -30,6 +31,7 @@ import { ScriptNote } from './ScriptNote.tsx'
 import css from './Strip.module.css'
 import { takeStep } from './takeStep.ts'
 import { useWhatIfEvents, WhatIfEvents } from './WhatIfEvents.tsx'
+import { WithoutChange } from './WithoutChange.tsx'
 
 interface Props {
   readonly pattern: Pattern
@@ -51,7 +53,9 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
   const hasYourTurn = useScreenHas('yourTurn')
   const isSideways = useSideways()
   const events = useWhatIfEvents(pattern)
-  const hasMore = hasCard && (hasNote || events.length > 0 || (hasYourTurn && suggestion !== undefined))
+  const baseline = useFinalAnswer()?.baseline
+  const tellsWhatIf = events.length > 0 || baseline !== undefined
+  const hasMore = hasCard && (hasNote || tellsWhatIf || (hasYourTurn && suggestion !== undefined))
   const runTitle = useSideNames().open
   // An edit changes the history, and so folds the card, which would hide the edit's effect.
   const past = useSession((session) => session.past)
@@ -89,6 +93,7 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
           ) : (
             <Prompt idleText={idleText} />
           )}
+          {isUnfolded && baseline && <WithoutChange {...baseline} />}
           {isSideways && hasYourTurn && !isUnfolded && <OpenQuestion />}
           <RequestLine layout={hasCard ? 'brief' : 'panel'} />
           {isUnfolded && hasYourTurn && suggestion && (
@@ -101,8 +106,8 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
             <IconButton
               icon={isUnfolded ? 'chevronDown' : 'chevronUp'}
               size={18}
-              className={events.length > 0 ? '' : css.unfold}
-              title={events.length > 0 ? texts.events : texts.unfold}
+              className={tellsWhatIf ? '' : css.unfold}
+              title={tellsWhatIf ? texts.events : texts.unfold}
               aria-expanded={isUnfolded}
               onClick={() => setUnfoldedAt(isUnfolded ? null : past)}
             />

@@ -51,7 +51,7 @@ export function WhatIfEvents({ events }: { readonly events: readonly Event[] }) 
 export function useWhatIfEvents(pattern: Pattern): Event[] {
   const wording = useWording()
   const { lang, nodes } = wording
-  const job = useChangedStory(pattern)
+  const job = useChangedStory()
   const answer = useWhatIfAnswer(job)
   const own = useMemo(() => (job ? withoutDiskCrashes(listOwnLines(job.story, job.run, pattern)) : []), [job, pattern])
   const stepUs = useSession(({ opening }) => opening.atUs)

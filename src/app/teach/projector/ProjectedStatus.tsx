@@ -7,6 +7,7 @@ import { openedRunOf } from '../../../session/origin.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { useSideNames } from '../../display/comparison/useSideNames.ts'
+import { useFinalAnswer } from '../../display/narration/whatIfOutcome.ts'
 import { StatusCard } from '../../display/status/StatusCard.tsx'
 import { useHasCard } from '../../display/status/statusStore.ts'
 import { statusTexts } from '../../display/status/texts.ts'
@@ -21,6 +22,7 @@ import { ScriptNote } from '../../lab/status/ScriptNote.tsx'
 import { takeStep } from '../../lab/status/takeStep.ts'
 import { useOwnLines } from '../../lab/status/useOwnLines.ts'
 import { useWhatIfEvents, WhatIfEvents } from '../../lab/status/WhatIfEvents.tsx'
+import { WithoutChange } from '../../lab/status/WithoutChange.tsx'
 import { useWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { Notices } from '../../ui/notices/Notices.tsx'
@@ -40,6 +42,7 @@ export function ProjectedStatus({ pattern, run, place }: Props) {
   const whatIf = useWhatIf()
   const ownLines = useOwnLines(pattern)
   const events = useWhatIfEvents(pattern)
+  const baseline = useFinalAnswer()?.baseline
   const setting = useLatestSetting()
   const hasCard = useHasCard()
   const violation = useViolation(pattern)
@@ -78,6 +81,7 @@ export function ProjectedStatus({ pattern, run, place }: Props) {
       ) : (
         <p className={css.invitation}>{invitation}</p>
       )}
+      {baseline && <WithoutChange {...baseline} />}
       {place !== 'task' && <Notices />}
     </>
   )
