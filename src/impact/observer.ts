@@ -18,6 +18,8 @@ export interface Observation {
   readonly violated: readonly string[]
   /** The ids of those that hold and have been tested, as far as the run has been simulated. */
   readonly held: readonly string[]
+  /** The ids of those that still wait for progress there, and so may yet be violated. */
+  readonly pending: readonly string[]
   /** About how many events there are by then. */
   readonly eventCount: number
   /** The nodes, as far as the run has been simulated. */
@@ -68,6 +70,7 @@ export function createObserver(first: Run, pattern: Pattern): Observer {
       t: Math.min(end, simulation.now),
       violated: verdicts.filter(isViolated).map(({ id }) => id),
       held: verdicts.filter(isHeld).map(({ id }) => id),
+      pending: verdicts.filter(({ verdict }) => verdict === 'pending').map(({ id }) => id),
       eventCount: recording.total * Math.min(1, end / (simulation.now || 1)),
       lastNodes: () => Object.values(recording.snapshotAt(simulation.now).nodes),
     }

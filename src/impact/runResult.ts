@@ -1,6 +1,7 @@
 // Lists how the result of a run differs from that of the run before a change, each difference as a clause. Times are in µs.
+import type { UnmetAssumptions } from '../pattern-api/claimLookups.ts'
 import { isServing, type Level, type Status } from '../pattern-api/status.ts'
-import { quote } from '../runs/why/texts.ts'
+import { quote, UNMET_ASSUMPTIONS } from '../runs/why/texts.ts'
 import type { Claim } from '../sim/claim.ts'
 import { US_PER_MS } from '../sim/time.ts'
 import { formatDuration } from '../text/durations.ts'
@@ -17,8 +18,9 @@ export interface Result {
   readonly violated: readonly Claim[]
   /** It leaves out the claims that the run has not tested, and those that its variant does not make. */
   readonly held: readonly Claim[]
-  /** The claims whose assumptions hold in the run. */
-  readonly guaranteed: readonly Claim[]
+  readonly pending: readonly Claim[]
+  /** The claims that its variant makes, and whose assumptions do not hold in it. */
+  readonly unguaranteed: ReadonlyMap<Claim, UnmetAssumptions>
   readonly status: Status
   readonly changes: readonly StatusChange[]
   readonly requests: RequestSummary
@@ -32,15 +34,15 @@ export interface Difference {
   /** Set if the clause only compares the statuses at the end, or the time spent at each level. */
   readonly compares?: 'statuses' | 'times'
   readonly isLatency?: true
-  /** Set if the clause adds that its claim is not guaranteed. */
-  readonly isQualified?: true
+  /** The claim that it calls no longer violated, if it adds that this claim is not guaranteed. */
+  readonly unguaranteed?: Claim
 }
 
 type Comparison = (before: Result, after: Result) => Difference | undefined
 
 const COMPARISONS: readonly Comparison[] = [
   findNewViolation,
-  findQualifiedClaim,
+  findEndedViolation,
   compareFailures,
   comparePartials,
   compareLevels,
@@ -66,25 +68,24 @@ export function findNewViolation(before: Result, after: Result): Difference | un
   return { clause, kind: 'harm', claim }
 }
 
-const keptClaimOf = (before: Result, after: Result) => before.violated.find((claim) => after.held.includes(claim))
-
-export function findKeptClaim(before: Result, after: Result): Difference | undefined {
-  const claim = keptClaimOf(before, after)
+/**
+ * Names a claim that is no longer violated. One run without a violation does not show that a change is safe, so it says
+ * if the claim is not guaranteed. Only with those words does it name a claim that the run no longer tests. A pending
+ * claim has only had its deadline moved past the end.
+ */
+export function findEndedViolation(before: Result, after: Result): Difference | undefined {
+  const ended = before.violated.filter((claim) => !after.violated.includes(claim) && !after.pending.includes(claim))
+  const claim = ended.find((one) => after.held.includes(one)) ?? ended.find((one) => after.unguaranteed.has(one))
   if (!claim) return undefined
   const { en, fr } = quote(claim.title)
   const clause = { en: `the claim ${en} is no longer violated`, fr: `la propriété ${fr} n’est plus violée` }
-  return { clause, kind: 'claimKept' }
-}
-
-/** One run without a violation does not show that a setting is safe, so this says if the claim is not guaranteed. */
-function findQualifiedClaim(before: Result, after: Result): Difference | undefined {
-  const [kept, claim] = [findKeptClaim(before, after), keptClaimOf(before, after)]
-  if (!kept || !claim || after.guaranteed.includes(claim)) return kept
-  const clause = {
-    en: `${kept.clause.en}, though it is not guaranteed in this run`,
-    fr: `${kept.clause.fr}, sans être garantie dans cette exécution`,
+  const unmet = after.unguaranteed.get(claim)
+  if (!unmet) return { clause, kind: 'claimKept' }
+  const qualified = {
+    en: `${clause.en}, though it is not guaranteed ${UNMET_ASSUMPTIONS[unmet].en}`,
+    fr: `${clause.fr}, sans être garantie ${UNMET_ASSUMPTIONS[unmet].fr}`,
   }
-  return { ...kept, clause, isQualified: true }
+  return { clause: qualified, kind: 'claimKept', unguaranteed: claim }
 }
 
 /** The price of a gain that has no other. It is no difference, so the list of differences leaves it out. */

@@ -6,17 +6,12 @@ import { appliesToVariant, resolveSettings } from '../pattern-api/settings.ts'
 import { twinOf } from '../runs/comparison.ts'
 import { checkRun } from '../runs/reading/checkRun.ts'
 import { createReplayer } from '../runs/why/replay.ts'
-import { runAttempt } from '../search/attempt.ts'
-import { search } from '../search/search.ts'
 import { withoutFaults } from '../search/target.ts'
 import { claimAppliesTo } from '../sim/assumptions.ts'
 import type { Claim } from '../sim/claim.ts'
 import type { ParameterValue, Run } from '../sim/run.ts'
+import { EVENTS_MAX, searchBriefly } from './counterexample.ts'
 import { healthyRunOf } from './faults.ts'
-
-/** The events that each kind of step may take to test. */
-export const EVENTS_MAX = 400_000
-const SEARCH_RUNS_MAX = 120
 
 export interface Safeguard {
   readonly parameter: Parameter
@@ -72,10 +67,7 @@ function listOtherValues(run: Run, pattern: Pattern): (readonly [Parameter, Para
     .filter(([{ id }, value]) => value !== settings[id])
 }
 
-/**
- * Returns a claim whose safeguard is off, and that the search violates. The page's search tries the same runs
- * in the same order, so it finds that violation too.
- */
+/** Returns a claim whose safeguard is off, and that the search violates. */
 export async function findLuck(run: Run, pattern: Pattern): Promise<Claim | undefined> {
   const isGuaranteed = (version: Run, claim: Claim) =>
     assumptionsHoldIn({ ...version, interventions: [] }, pattern, claim)
@@ -86,10 +78,8 @@ export async function findLuck(run: Run, pattern: Pattern): Promise<Claim | unde
     (candidate) => !isGuaranteed(run, candidate) && twins.some((twin) => isGuaranteed(twin, candidate)),
   )
   if (!claim) return undefined
-  const target = { run: withoutFaults(run, pattern, claim), claim: claim.id, allFaults: false }
-  const trial = createReplayer(pattern, claim.id, EVENTS_MAX).replay(target.run)
-  if (!trial) return undefined
-  const budget = Math.min(SEARCH_RUNS_MAX, Math.ceil(EVENTS_MAX / trial.trace.length))
-  const { counterexample } = await search(target, { budget, simulate: runAttempt, skipsShrinking: true })
+  const counterexample = await searchBriefly(withoutFaults(run, pattern, claim), pattern, claim, {
+    skipsShrinking: true,
+  })
   return counterexample ? claim : undefined
 }

@@ -9,10 +9,11 @@ import { twinOf } from '../runs/comparison.ts'
 import { checkRun } from '../runs/reading/checkRun.ts'
 import type { ParameterValue, Run } from '../sim/run.ts'
 import { type Comparer, createComparer, type Difference } from './comparer.ts'
+import { EVENTS_MAX } from './counterexample.ts'
 import { isOngoing, isWorse } from './kind.ts'
 import { horizonOf } from './repair.ts'
 import { countFailures } from './requestSummary.ts'
-import { claimsOf, EVENTS_MAX } from './safeguard.ts'
+import { claimsOf } from './safeguard.ts'
 
 export interface BetterSetting {
   readonly parameter: Parameter

@@ -13,13 +13,14 @@ interface Change {
   readonly parameters?: Settings
 }
 
-/** `step` counts from 1. */
-async function tryWhatIf(path: string, step: number, { parameters = {}, ...change }: Change) {
+/** `step` is an id, or counts from 1. */
+async function tryWhatIf(path: string, step: number | string, { parameters = {}, ...change }: Change) {
   const [patternId = '', storyId] = path.split('/')
   const pattern = await loadPattern(patternId)
   const walkthrough = findStory(pattern, storyId)
   if (!pattern || !walkthrough) throw new Error(`There is no story ${path}.`)
-  const story = stepRun(pattern, walkthrough, step - 1)
+  const index = typeof step === 'number' ? step - 1 : walkthrough.steps.findIndex(({ id }) => id === step)
+  const story = stepRun(pattern, walkthrough, index)
   const run = twinOf(story, { ...change, parameters }, pattern)
   return describeWhatIf(story, withValidInterventions(run, pattern), pattern)
 }
@@ -27,7 +28,7 @@ async function tryWhatIf(path: string, step: number, { parameters = {}, ...chang
 const REPLICATION = 'leader-follower/saved-but-not-everywhere'
 const QUORUMS = 'quorum-store/write-meets-read'
 
-test.each<[what: string, story: string, step: number, change: Change, says: string]>([
+test.each<[what: string, story: string, step: number | string, change: Change, says: string]>([
   [
     'a gain with its price',
     REPLICATION,
@@ -40,7 +41,7 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
     QUORUMS,
     4,
     { parameters: { R: 2 } },
-    'With your change, the claim “Quorum consistency (regular register)” is no longer violated, though it is not guaranteed in this run.',
+    'With your change, the claim “Quorum consistency (regular register)” is no longer violated, though it is not guaranteed with these settings.',
   ],
   [
     'the price in latency of quorums that overlap',
@@ -54,21 +55,42 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
     'write-ahead-log/it-said-saved',
     5,
     { parameters: { flushInterval: 10 } },
-    'With your change, the claim “Durability” is no longer violated, though it is not guaranteed in this run.',
+    'With your change, the claim “Durability” is no longer violated, though it is not guaranteed with these settings.',
   ],
   [
     'the failures that a claim costs, even if it is not guaranteed',
     REPLICATION,
     4,
     { variant: 'semiSync' },
-    'With your change, the claim “Durability across failover” is no longer violated, though it is not guaranteed in this run, and 1 request fails instead of none.',
+    'With your change, the claim “Durability across failover” is no longer violated, though it is not guaranteed with these settings, and 1 request fails instead of none.',
   ],
   [
     'one violation in place of a claim that is not guaranteed',
     'cap/answer-or-be-right',
     4,
     { parameters: { majority: false } },
-    'Brest paid out €100 on a balance of €100, although the transactions already confirmed had left €0. The claim “Availability” is no longer violated, though it is not guaranteed in this run.',
+    'Brest paid out €100 on a balance of €100, although the transactions already confirmed had left €0. The claim “Availability” is no longer violated, though it is not guaranteed under these faults.',
+  ],
+  [
+    'that a longer lease, which leaves the claim untested, guarantees nothing',
+    'split-brain/leader-who-overslept',
+    'stale-leader',
+    { parameters: { lease: 20_000 } },
+    'With your change, the claim “Fencing of stale leaders” is no longer violated, though it is not guaranteed with these settings.',
+  ],
+  [
+    'the gain beside a claim that is no longer tested',
+    'timeout/working-for-nobody',
+    'more-timeouts',
+    { parameters: { callTimeout: 3000 } },
+    'With your change, the claim “Cancellation of abandoned work” is no longer violated, though it is not guaranteed with these settings, and no request fails, against 3 before.',
+  ],
+  [
+    'the status, if a claim’s deadline has only moved past the end',
+    'mutual-exclusion/collecting-permissions',
+    'crash',
+    { parameters: { holdTime: 900 } },
+    'n5 is down, and no peer can enter without an answer from every other.',
   ],
   [
     'a gain with the violation that remains',

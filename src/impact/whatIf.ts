@@ -1,6 +1,6 @@
 // Says what a “what if?” or a setting has changed, by simulating the run with and without it up to the same instant.
 // Times are in µs.
-import { assumptionsHoldIn } from '../pattern-api/claimLookups.ts'
+import { findUnmetAssumptions } from '../pattern-api/claimLookups.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultIn, isFaultOrRepairIn } from '../pattern-api/faultActions.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
@@ -23,12 +23,13 @@ import { summarizeRequests } from './requestSummary.ts'
 import {
   compareBadResponses,
   type Difference,
-  findKeptClaim,
+  findEndedViolation,
   findNewViolation,
   findRemainingViolation,
   listDifferences,
   type Result,
 } from './runResult.ts'
+import { claimsOf } from './safeguard.ts'
 import { haveSameMessages } from './sameMessages.ts'
 import { findSettledEnd } from './settledEnd.ts'
 
@@ -38,6 +39,8 @@ export interface WhatIfOutcome extends ComparedEnds {
   readonly until: number
   /** The id of the violated claim that it tells of, if there is one. */
   readonly claim?: string | undefined
+  /** The id of the claim that it calls no longer violated, though not guaranteed. */
+  readonly unguaranteed?: string | undefined
   /** Set if it includes the sentence of the status. */
   readonly tellsStatus?: true
   /** The events that a fault or a repair has led to, in order of time. */
@@ -93,7 +96,9 @@ export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOu
   }
   const before = playAsLong(story)
   const headline = answerChange(before, after, pattern)
-  const answer = headline.isIdle ? headline : { ...headline, ...compareEnds(before.status, after.status, YOUR_CHANGE) }
+  const unguaranteed = findEndedViolation(before, after)?.unguaranteed?.id
+  const ends = compareEnds(before.status, after.status, YOUR_CHANGE)
+  const answer = headline.isIdle ? headline : { ...headline, ...ends, unguaranteed }
   const cancelled = findCancelledLines(story, run)
   if (cancelled.length === 0) return { ...answer, until }
   const { en, fr } = nameStoryLines(cancelled, story, pattern)
@@ -139,15 +144,16 @@ function answerTakeOver(
   const { level, says } = after.status
   const count = level === 'stopped' ? undefined : compareBadResponses(before, after)
   // A fault gets no credit for a gain.
-  const difference = hasFault ? count?.kind === 'harm' && count : (findKeptClaim(before, after) ?? count)
+  const harm = count?.kind === 'harm' ? count : undefined
+  const difference = hasFault ? harm : (findEndedViolation(before, after) ?? count)
   const comparison = difference && (areSeveral ? againstBaseline(difference) : withChange(change, difference))
   const claim = findNewViolation(before, after)?.claim
-  const ends = compareEnds(before.status, after.status, change)
+  const panel = { ...compareEnds(before.status, after.status, change), unguaranteed: difference?.unguaranteed?.id }
   if (claim)
-    return { says: joinSentences([tellViolation(claim, after.run, pattern), comparison]), claim: claim.id, ...ends }
+    return { says: joinSentences([tellViolation(claim, after.run, pattern), comparison]), claim: claim.id, ...panel }
   if (hasStorySettings && isSameStatus(before.status, after.status) && haveSameMessages(before.run, after.run, pattern))
     return IDLE
-  return { says: joinSentences([says, comparison]), tellsStatus: true, ...ends }
+  return { says: joinSentences([says, comparison]), tellsStatus: true, ...panel }
 }
 
 function againstBaseline({ clause }: Difference): LocalizedText {
@@ -160,6 +166,7 @@ function againstBaseline({ clause }: Difference): LocalizedText {
 /**
  * Returns the most telling difference, and another. A gain is told with its price, or else with a violation that remains,
  * and a violation with the one that it replaces. A claim that is not guaranteed leaves no room for a price in latency.
+ * One that is no longer tested says little, so it can be followed by what the change has gained.
  */
 function pickDifferences(
   before: Result,
@@ -169,16 +176,19 @@ function pickDifferences(
   const [main] = differences
   if (!main) return []
   if (main.kind === 'harm') return [main, differences.find(({ kind }) => kind === 'claimKept')]
-  const price = differences.find(({ kind, isLatency }) => kind === 'harm' && !(isLatency && main.isQualified))
-  return [main, price ?? findRemainingViolation(after)]
+  const price = differences.find(({ kind, isLatency }) => kind === 'harm' && !(isLatency && main.unguaranteed))
+  const isUntested = main.unguaranteed && !after.held.includes(main.unguaranteed)
+  const gain = isUntested ? differences.find(({ kind, compares }) => kind === 'gain' && !compares) : undefined
+  return [main, price ?? findRemainingViolation(after) ?? gain]
 }
 
-function withChange(change: LocalizedText, { clause, isQualified }: Difference, other?: Difference): LocalizedText {
+function withChange(change: LocalizedText, { clause, unguaranteed }: Difference, other?: Difference): LocalizedText {
   // “But” reads badly after “though”.
-  const conjunction = isQualified ? 'and' : 'but'
+  const conjunction = unguaranteed ? 'and' : 'but'
+  const french = other?.kind === 'gain' ? 'et' : 'mais'
   return {
     en: `With ${change.en}, ${clause.en}${other ? `, ${conjunction} ${other.clause.en}` : ''}.`,
-    fr: `Avec ${change.fr}, ${clause.fr}${other ? `, mais ${other.clause.fr}` : ''}.`,
+    fr: `Avec ${change.fr}, ${clause.fr}${other ? `, ${french} ${other.clause.fr}` : ''}.`,
   }
 }
 
@@ -223,14 +233,20 @@ interface Played extends Result {
 }
 
 function play(run: Run, pattern: Pattern): Played {
-  const { history, t, violated, held } = createObserver(run, pattern)(run, run.until)
+  const { history, t, violated, held, pending } = createObserver(run, pattern)(run, run.until)
   const { marks, sentAt, endedAt } = history.requests
   return {
     run,
     t,
     violated: pattern.claims.filter(({ id }) => violated.includes(id)),
     held: pattern.claims.filter(({ id }) => held.includes(id)),
-    guaranteed: pattern.claims.filter((claim) => assumptionsHoldIn(run, pattern, claim)),
+    pending: pattern.claims.filter(({ id }) => pending.includes(id)),
+    unguaranteed: new Map(
+      claimsOf(run, pattern).flatMap((claim) => {
+        const unmet = findUnmetAssumptions(run, pattern, claim)
+        return unmet ? [[claim, unmet] as const] : []
+      }),
+    ),
     status: history.statusAt(t) as Status,
     changes: history.changes,
     requests: summarizeRequests(history.requests, 0, t),

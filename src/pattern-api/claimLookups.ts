@@ -11,6 +11,15 @@ export function assumptionsHoldIn(run: Run, pattern: Pattern, claim: Claim): boo
   return assumptionsHold(run, claim, resolveSettings(pattern, run.variant, run.parameters))
 }
 
+/** What keeps a claim from being guaranteed. The faults are only blamed if the settings alone meet its assumptions. */
+export type UnmetAssumptions = 'settings' | 'faults'
+
+/** Returns undefined if the claim is guaranteed. */
+export function findUnmetAssumptions(run: Run, pattern: Pattern, claim: Claim): UnmetAssumptions | undefined {
+  if (assumptionsHoldIn(run, pattern, claim)) return undefined
+  return assumptionsHoldIn({ ...run, interventions: [] }, pattern, claim) ? 'faults' : 'settings'
+}
+
 /** Removes the interventions that start after a violation at `atUs`, because they cannot have caused it. */
 export function withoutLaterInterventions(run: Run, atUs: number): Run {
   return { ...run, interventions: run.interventions.filter((intervention) => startTime(intervention) <= atUs) }

@@ -1,7 +1,7 @@
 // Presents the result of a search, for both the page and the command line: a run to open and sentences that describe
 // it.
 
-import { assumptionsHoldIn, isGuaranteedAt, knownCounterexample } from '../pattern-api/claimLookups.ts'
+import { findUnmetAssumptions, isGuaranteedAt, knownCounterexample } from '../pattern-api/claimLookups.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import type { Parameter } from '../pattern-api/parameter.ts'
 import { appliesToVariant, resolveSettings } from '../pattern-api/settings.ts'
@@ -73,7 +73,7 @@ export function describeViolationCause(
       fr: 'La propriété est garantie dans cette exécution : vous avez donc trouvé un bug dans Faultline. Merci de le signaler en joignant le lien.',
     }
   const { en, fr } = claim.assumes
-  return assumptionsHoldIn({ ...run, interventions: [] }, pattern, claim)
+  return findUnmetAssumptions(run, pattern, claim) === 'faults'
     ? {
         en: `The claim is not guaranteed here, because these faults break its assumptions: “${en}”`,
         fr: `La propriété n’est pas garantie ici, car ces pannes ne respectent pas ses hypothèses : « ${fr} »`,

@@ -27,6 +27,8 @@ export interface WhatIf {
   readonly violatedInStory: readonly string[]
   /** What the step leaves out of its picture. */
   readonly hides?: readonly string[] | undefined
+  /** Set once a run that the search has found replaces the story's, with the claim that it violates and the step's own run. */
+  readonly found?: { readonly claim: string; readonly story: Run }
 }
 
 /** How a run was opened. */
@@ -34,7 +36,7 @@ export interface Opening {
   readonly atUs: number
   readonly speed: number | 'auto'
   readonly playing: boolean
-  /** The run of the story's step that was opened. It stays in a “what if?”, and when the step is opened in the lab. */
+  /** The run of the story's step that was opened. It stays in a “what if?” until another run is found, and when the step is opened in the lab. */
   readonly story?: Run | undefined
   /** True if the user's first fault may stop the script of a situation. It never does in a run that someone has sent. */
   readonly allowsTakeOver: boolean

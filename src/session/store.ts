@@ -184,7 +184,7 @@ function createOpener({ get, set, bridge, branches, load }: ActionContext) {
         allowsTakeOver,
         whatIf,
         excerpt,
-        story: walkthrough || whatIf ? run : undefined,
+        story: walkthrough || (whatIf && !whatIf.found) ? run : undefined,
       },
       walkthrough,
       why,

@@ -86,6 +86,12 @@ export interface WhatIfJob {
   readonly setting?: LocalizedText
 }
 
+/** A run, and the id of a claim that it does not guarantee. */
+export interface CounterexampleJob {
+  readonly run: Run
+  readonly claim: string
+}
+
 /** A job for a worker that searches, grades, marks or explains. Such a worker is sent one job at a time. */
 export type ToJobWorker =
   | { readonly type: 'attempt'; readonly attempt: Attempt }
@@ -96,6 +102,7 @@ export type ToJobWorker =
   | { readonly type: 'testViolation'; readonly job: ViolationJob }
   | { readonly type: 'findNextStep'; readonly job: ImpactJob }
   | { readonly type: 'describeWhatIf'; readonly job: WhatIfJob }
+  | { readonly type: 'findCounterexample'; readonly job: CounterexampleJob }
   | { readonly type: 'findCode'; readonly job: CodeJob }
 
 /** Every job ends with `result` or `failed`. Before that, a `grade` job sends each `check`, in order. */

@@ -67,6 +67,10 @@ async function runJob(request: ToJobWorker): Promise<unknown> {
     const { runWhatIfJob } = await import('./impactJobs.ts')
     return runWhatIfJob(request.job)
   }
+  if (request.type === 'findCounterexample') {
+    const { runCounterexampleJob } = await import('./impactJobs.ts')
+    return runCounterexampleJob(request.job)
+  }
   const { gradeAnswer } = await import('../runs/grading/gradeAnswer.ts')
   for await (const check of gradeAnswer(request.answer)) respond({ type: 'check', check })
   return null
@@ -84,6 +88,7 @@ self.onmessage = async ({ data }: MessageEvent<ToWorker | ToJobWorker>) => {
     data.type !== 'findCode' &&
     data.type !== 'findNextStep' &&
     data.type !== 'describeWhatIf' &&
+    data.type !== 'findCounterexample' &&
     data.type !== 'testViolation'
   )
     return receive(data)

@@ -31,6 +31,10 @@ async function ask(path: string, step: string | undefined, ...lines: string[]) {
   }
 }
 
+const endingWithout = (change: string, says: RegExp) => ({
+  baseline: { change: { en: change }, status: { level: 'degraded', says: { en: expect.stringMatching(says) } } },
+})
+
 describe('the answer', () => {
   test('says that a third crash stops Raft, and counts no request', async () => {
     const { level, says } = await ask(RAFT, 'two-servers-down', 'crash s3 at NOW')
@@ -113,20 +117,33 @@ describe('the answer', () => {
   })
 
   test('says when the trouble is there without the change too', async () => {
-    const { says } = await ask('chord/repairing-the-ring', 'partition', 'crash n21 at NOW')
-    expect(says).toMatch(/^With or without your change: 5 of 10 nodes are unreachable/)
+    const { says, outcome } = await ask('chord/repairing-the-ring', 'partition', 'crash n21 at NOW')
+    expect(says).toMatch(/^5 of 10 nodes are unreachable/)
+    expect(outcome).toMatchObject({ baseline: { status: 'same' }, endsAtSameLevel: true })
+  })
+
+  test('gives the lag that the story has without the crash of its idle consumer', async () => {
+    const { says, outcome } = await ask('partitioned-log/one-consumer-too-many', 'idle-consumer', 'crash c4 at NOW')
+    expect(says).toContain('a lag of 544')
+    expect(outcome).toMatchObject(endingWithout('your change', /a lag of 540/))
+    expect(outcome.endsAtSameLevel).toBe(true)
+  })
+
+  test('leaves out a baseline that works', async () => {
+    const { outcome } = await ask(RAFT, 'two-servers-down', 'crash s3 at NOW')
+    expect([outcome.baseline, outcome.endsAtSameLevel]).toEqual([undefined, undefined])
   })
 
   test('does not blame a crash for the writes that the story had lost', async () => {
-    const { says } = await ask('leader-follower/saved-but-not-everywhere', 'old-leader-returns', 'crash f2 at NOW')
-    expect(says).toMatch(/^3 acknowledged writes were lost, with or without your change\. Server B/)
+    const { outcome } = await ask('leader-follower/saved-but-not-everywhere', 'old-leader-returns', 'crash f2 at NOW')
+    expect(outcome).toMatchObject(endingWithout('your change', /^3 acknowledged writes were lost\./))
   })
 
   test('does not clear a setting of a loss that a later crash has nothing to do with', async () => {
     const whatIf = await startWhatIf('split-brain/leader-who-overslept', 'fencing-token')
     whatIf.session().setParameter('fencing', false)
     whatIf.add('crash n3 at NOW')
-    expect(whatIf.answer().says.en).toMatch(/missing from the count, with or without your faults and repairs\./)
+    expect(whatIf.answer()).toMatchObject(endingWithout('your faults and repairs', /missing from the count/))
   })
 
   test('gives the status of a crash that alters no message, unless that is the same too', async () => {
@@ -135,11 +152,14 @@ describe('the answer', () => {
     )
     const idle = await ask('transactional-outbox/polling-or-log', 'log-retention', 'crash consumer at NOW')
     expect(idle.says).toMatch(/^Your change alters no message/)
+    expect(idle.outcome.baseline).toBeUndefined()
   })
 
   test('tells a repair which claim it has saved, unless the user has added a fault too', async () => {
     const { says, add, answer } = await ask('cap/answer-or-be-right', 'reconciliation', 'heal at 2.05s')
-    expect(says).toMatch(/\. With your change, the claim “Consistency .*” is no longer violated\.$/)
+    expect(says).toMatch(
+      /\. With your change, the claim “Consistency .*” is no longer violated, though it is not guaranteed with these settings\.$/,
+    )
     add('delay +1ms on * from 2.1s')
     expect(answer().says.en).not.toContain('no longer')
   })

@@ -1,4 +1,5 @@
 // The sentences of an explanation that no claim writes itself.
+import type { UnmetAssumptions } from '../../pattern-api/claimLookups.ts'
 import type { Pattern, Variant } from '../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../pattern-api/parameter.ts'
 import type { Intervention } from '../../sim/intervention.ts'
@@ -151,4 +152,10 @@ export const REMEDIES_NOT_TESTED: LocalizedText = {
 export const NO_REMEDY: LocalizedText = {
   en: 'We found no setting that reliably prevents it in this run.',
   fr: 'Nous n’avons trouvé aucun réglage qui l’évite de façon fiable dans cette exécution.',
+}
+
+/** Follows “not guaranteed”. “In this run” would read backwards, since this is the run that worked. */
+export const UNMET_ASSUMPTIONS: Readonly<Record<UnmetAssumptions, LocalizedText>> = {
+  settings: { en: 'with these settings', fr: 'avec ces réglages' },
+  faults: { en: 'under these faults', fr: 'face à ces pannes' },
 }

@@ -233,10 +233,43 @@ test.describe('on a 4:3 projector, in French', () => {
     await page.getByRole('textbox', { name: 'Followers' }).fill('1')
     await page.keyboard.press('Enter')
     await labOf(page, 'fr').seek('end')
-    const answer = page
-      .getByRole('banner')
-      .getByText(/sans être garantie dans cette exécution, mais .* toujours violée/)
+    const answer = page.getByRole('banner').getByText(/sans être garantie avec ces réglages, mais .* toujours violée/)
     await expect(answer).toBeInViewport({ ratio: 0.99 })
+    const panel = page.getByRole('region', { name: labOf(page, 'fr').labels.walkthrough.whatIf })
+    const baseline = panel.getByRole('heading', { name: /^«\sRediriger .* non\s» sans votre modification$/ })
+    for (const shown of [baseline, panel.getByText(/^Les followers redirigent/)]) {
+      await expect(shown).toBeInViewport({ ratio: 0.99 })
+      expect((await shown.boundingBox())?.height).toBeGreaterThan(14)
+    }
+  })
+
+  test('the crash of an idle consumer ends beside the lag that the story has anyway', async ({ page }) => {
+    const panel = page.getByRole('region', { name: labOf(page, 'fr').labels.walkthrough.whatIf })
+    await startWhatIf(page, 'partitioned-log?story=one-consumer-too-many&step=idle-consumer', 'fr')
+    await choose(page, page.getByRole('button', { name: /^Consommateur 4, / }), /^Faire planter/)
+    await page.keyboard.press('End')
+    await expect(page.getByRole('banner')).toContainText(/lag de\s544/)
+    await expect(panel.getByRole('heading', { name: 'Sans votre modification' })).toBeVisible()
+    await expect(panel.getByText(/^Dégradé\. .*lag de\s540/)).toBeInViewport({ ratio: 0.99 })
+  })
+
+  test('a fix that is no guarantee gives the assumptions, and then a run that violates the claim', async ({ page }) => {
+    const panel = page.getByRole('region', { name: labOf(page, 'fr').labels.walkthrough.whatIf })
+    await startWhatIf(page, 'quorum-store?story=write-meets-read&step=stale-read', 'fr')
+    await page.getByRole('button', { name: 'Paramètres' }).press('Enter')
+    await page.getByRole('textbox', { name: /^R\b/ }).fill('2')
+    await page.keyboard.press('Enter')
+    await labOf(page, 'fr').seek('end')
+    await expect(panel.getByText(/^R\s\+\sW\s>\sN/)).toBeInViewport({ ratio: 0.99 })
+    await panel.getByRole('button', { name: 'Voir une exécution qui la viole' }).press('Enter')
+    await expect(panel).toContainText(/La recherche a trouvé cette exécution, qui viole «\sCohérence/)
+    await page.keyboard.press('End')
+    await expect(panel).toContainText(/violées?/)
+    await expect(page.getByRole('banner').getByRole('button', { name: /^Pourquoi/ })).toBeVisible()
+    await expect(panel).not.toContainText(/Sans votre|histoire/)
+    expect(await findViolations(page)).toEqual([])
+    await page.keyboard.press('w')
+    await expect(page.getByText(/^Étape 4 sur/)).toBeVisible()
   })
 })
 

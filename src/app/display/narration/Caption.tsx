@@ -67,6 +67,7 @@ export function Caption({ pattern, topology, runName }: Props & { readonly runNa
 
 function CurrentCaption({ pattern, topology, whatIf }: Props & { readonly whatIf: WhatIfOutcome | 'pending' | null }) {
   const violatedInStory = useSession(({ opening }) => opening.whatIf?.violatedInStory)
+  const soughtClaim = useSession(({ opening }) => opening.whatIf?.found?.claim)
   const step = useShownStep((shown) => shown.step)
   const explainedClaim = useSession(({ why }) => why?.claim)
   const caption = useAtPlayhead(({ t }) => captionAt(captions(), t))
@@ -75,8 +76,10 @@ function CurrentCaption({ pattern, topology, whatIf }: Props & { readonly whatIf
   if (step) return <Headline says={step.brief ?? step.says} />
   if (!unanswered && isHeadline(caption)) {
     // Several claims can be violated at one instant.
-    const explained = headlines().find(({ claim, t }) => claim === explainedClaim && t === caption.t)
+    const headlineOf = (id?: string) => headlines().find(({ claim, t }) => claim === id && t === caption.t)
+    const [explained, sought] = [headlineOf(explainedClaim), headlineOf(soughtClaim)]
     if (explained) return <Headline says={explained.says} />
+    if (sought) return <Headline says={sought.says} claim={sought.claim} />
     // Its account would present the story's own violation as the result of the user's change.
     const isCaused = whatIf !== 'pending' && whatIf?.consequences && whatIf.claim === caption.claim
     const isOwn = whatIf && !isCaused && violatedInStory?.includes(caption.claim)

@@ -45,7 +45,12 @@ export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
   const outcome = conclusion ? null : whatIf
   useFlag(useIsQuestionInBand, question !== undefined)
   useFlag(useIsStatusTold, outcome?.tellsStatus === true)
-  const violation = useAtPlayhead(() => headlines().find(({ t }) => t <= playhead()))
+  // A run that the search has found may violate another claim first.
+  const sought = useSession(({ opening }) => opening.whatIf?.found?.claim)
+  const violation = useAtPlayhead(() => {
+    const reached = headlines().filter(({ t }) => t <= playhead())
+    return reached.find((headline) => headline.claim === sought) ?? reached[0]
+  })
   const claim = outcome?.claim ?? violation?.claim
   const tellsViolation = outcome ? outcome.claim !== undefined : conclusion === null
   const change = outcome && `${runName ? `${runName} · ` : ''}${keepUnitsWithNumbers(text(outcome.says))}`

@@ -1,22 +1,26 @@
 // The answer to a “what if?”. A worker computes it once for each edit, ahead of the playhead.
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useLayoutEffect, useMemo } from 'react'
 import { create } from 'zustand'
+import type { Counterexample } from '../../../impact/counterexample.ts'
 import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
 import { isSameUpToEnd } from '../../../runs/scripts/situationOf.ts'
 import { playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
-import { createWhatIfRunner } from '../../../worker/impactRunner.ts'
+import { createCounterexampleRunner, createWhatIfRunner } from '../../../worker/impactRunner.ts'
 import type { WhatIfJob } from '../../../worker/protocol.ts'
 import { useAtPlayhead } from '../playback/useFrame.ts'
-import { createJobSlot } from '../status/jobSlot.ts'
 import { useOwnEditCount } from '../status/statusStore.ts'
+import { useJobResult } from '../status/useJobResult.ts'
 
 /** The latest answer, with the run that it describes. The outcome is null if the worker has failed. */
 const useAnswer = create<{ readonly run: Run | null; readonly outcome: WhatIfOutcome | null }>()(() => ({
   run: null,
   outcome: null,
 }))
+
+/** A run that violates the claim that the answer calls not guaranteed. It is null until the search has found one. */
+export const useCounterexample = create<Counterexample | null>()(() => null)
 
 /** Returns the open run and its story's own, or null unless it is a “what if?” in which something has been changed. */
 export function useChangedStory(): WhatIfJob | null {
@@ -47,7 +51,8 @@ export function useFinalAnswer(): WhatIfOutcome | null {
 export function useWhatIfWatch(): void {
   const changed = useChangedStory()
   const job = useWhatIfAnswer(changed) === 'pending' ? changed : null
-  const outcome = useWhatIfOutcome(job)
+  const outcome = useJobResult(createWhatIfRunner, job)
+  useCounterexampleWatch(changed)
   useEffect(() => {
     const { run, extendRun } = useSession.getState()
     if (outcome === 'pending' || run !== job?.run) return
@@ -58,17 +63,13 @@ export function useWhatIfWatch(): void {
   }, [job, outcome])
 }
 
-/** Returns null if there is no job, or if the worker has failed. A job that is replaced within `delayMs` never starts. */
-export function useWhatIfOutcome(job: WhatIfJob | null, delayMs = 0): WhatIfOutcome | 'pending' | null {
-  const [slot] = useState(() => createJobSlot(createWhatIfRunner()))
-  const [answer, setAnswer] = useState<{ readonly job: WhatIfJob; readonly outcome: WhatIfOutcome | null }>()
-  useEffect(() => {
-    if (!job) return
-    const publish = (outcome: WhatIfOutcome | null) => setAnswer({ job, outcome })
-    const timer = setTimeout(() => slot.start(job, publish, () => publish(null)), delayMs)
-    return () => clearTimeout(timer)
-  }, [slot, job, delayMs])
-  useEffect(() => slot.close, [slot])
-  if (!job) return null
-  return answer?.job === job ? answer.outcome : 'pending'
+/** Once an answer has called a claim not guaranteed, looks for a run that violates it. */
+function useCounterexampleWatch(changed: WhatIfJob | null): void {
+  const answer = useWhatIfAnswer(changed)
+  const claim = answer !== 'pending' && answer?.unguaranteed
+  const run = changed?.run
+  // A design's runs are too slow to shrink.
+  const job = useMemo(() => (run && claim && !run.design ? { run, claim } : null), [run, claim])
+  const found = useJobResult(createCounterexampleRunner, job)
+  useLayoutEffect(() => useCounterexample.setState(found === 'pending' ? null : found, true), [found])
 }

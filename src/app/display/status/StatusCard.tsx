@@ -6,6 +6,7 @@ import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
 import { Icon, type IconName } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages } from '../../ui/i18n/messages.ts'
+import { FoldedText } from './FoldedText.tsx'
 import css from './StatusCard.module.css'
 import { cardLevel, cardSentence, type ShownViolation } from './shownLevel.ts'
 import { stepFinder, useCardCount, useIsStatusTold, useShownStatus } from './statusStore.ts'
@@ -61,7 +62,7 @@ export function StatusCard({ layout, violation, onStep }: Props) {
         {note && (
           <p id={noteId} className={css.note} data-note>
             {title && <b>{`${title}. `}</b>}
-            <span>{keepUnitsWithNumbers(note)}</span>
+            {kind === 'assumptions' ? <FoldedText text={note} /> : <span>{keepUnitsWithNumbers(note)}</span>}
           </p>
         )}
       </div>

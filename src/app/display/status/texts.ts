@@ -18,6 +18,11 @@ const en = {
   /** `run` is empty unless two runs are compared. */
   without: (change: string, run: string) => (run ? `“${run}” without ${change}` : `Without ${change}`),
   sameStatus: 'The status is the same.',
+  assumptionsOf: (claim: string) => `Assumptions of “${claim}”`,
+  more: 'More',
+  less: 'Less',
+  showCounterexample: 'Show a run that violates it',
+  foundRun: (claim: string) => `The search found this run, which violates “${claim}”.`,
   /** `summary` counts the violated claims, and `title` and `time` are those of the first. */
   violation(summary: string, count: number, title: string, time?: string) {
     const when = time ? ` at ${time}` : ''
@@ -52,6 +57,11 @@ const fr: typeof en = {
   about: (run) => `État de «\u202f${run}\u202f»`,
   without: (change, run) => (run ? `«\u202f${run}\u202f» sans ${change}` : `Sans ${change}`),
   sameStatus: 'L’état du système est le même.',
+  assumptionsOf: (claim) => `Hypothèses de «\u202f${claim}\u202f»`,
+  more: 'Lire la suite',
+  less: 'Replier',
+  showCounterexample: 'Voir une exécution qui la viole',
+  foundRun: (claim) => `La recherche a trouvé cette exécution, qui viole «\u202f${claim}\u202f».`,
   violation(summary, count, title, time) {
     const when = time ? ` à ${time}` : ''
     const claim = `«\u202f${title}\u202f»`

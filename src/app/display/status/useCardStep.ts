@@ -1,6 +1,7 @@
-// Chooses the note under a status, and its button. There are two candidates: the next step that the worker has found, and
-// the purpose of the safeguard that the user has last changed. The repair has its own button (`useRepair.ts`).
+// Chooses the note under a status, and its button. The candidates are the assumptions that a “what if?” ends without, the next step
+// that the worker has found, and the purpose of the safeguard that the user has last changed. The repair has its own button (`useRepair.ts`).
 import { useMemo } from 'react'
+import type { Counterexample } from '../../../impact/counterexample.ts'
 import type { NextStep, PageStep } from '../../../impact/nextStep.ts'
 import type { Situation } from '../../../pattern-api/definePattern.ts'
 import { findHarm } from '../../../pattern-api/safeguards.ts'
@@ -10,7 +11,7 @@ import { useSession } from '../../../session/store.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { stripBackticks } from '../../../text/markup.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
-import { useChangedStory, useWhatIfAnswer } from '../narration/whatIfOutcome.ts'
+import { useChangedStory, useCounterexample, useFinalAnswer, useWhatIfAnswer } from '../narration/whatIfOutcome.ts'
 import { useOffer } from './statusStore.ts'
 import { statusTexts } from './texts.ts'
 import type { RepairAction } from './useRepair.ts'
@@ -19,12 +20,13 @@ export type CardAction =
   | Extract<NextStep, { readonly kind: 'setting' | 'safeguard' }>
   | RepairAction
   | { readonly kind: 'search'; readonly claim: string }
+  | ({ readonly kind: 'counterexample' } & Counterexample)
   /** Opens the situation that shows what goes wrong without a safeguard. */
   | { readonly kind: 'harm'; readonly situation: Situation }
 
 export interface CardStep {
   /** The first three are the worker's next steps, and `failed` says that the worker could not look for one. */
-  readonly kind: 'setting' | 'safeguard' | 'search' | 'purpose' | 'failed'
+  readonly kind: 'setting' | 'safeguard' | 'search' | 'purpose' | 'assumptions' | 'failed'
   /** What the note is about. */
   readonly title?: string
   readonly note: string
@@ -40,6 +42,8 @@ export function useCardStep(isViolated: boolean): CardStep | null {
   const { step, hasFailed } = useOffer()
   const purpose = useSafeguardPurpose()
   const answer = useWhatIfAnswer(useChangedStory())
+  const assumptions = useUnmetAssumptions()
+  if (assumptions) return assumptions
   if (hasFailed)
     return { kind: 'failed', note: statusTexts[language].stepFailed, button: { label: page.retry, action: 'retry' } }
 
@@ -58,6 +62,22 @@ export function useCardStep(isViolated: boolean): CardStep | null {
 function describeNextStep(step: PageStep, language: Language): CardStep | null {
   if (step.kind === 'repair' || step.kind === 'startAgain') return null
   return { kind: step.kind, note: step.says[language], button: { label: step.label[language], action: step } }
+}
+
+/** Says what the claim assumes, if a “what if?” ends by calling it not guaranteed. Its button shows a run that violates it. */
+function useUnmetAssumptions(): CardStep | null {
+  const { language } = useMessages()
+  const id = useFinalAnswer()?.unguaranteed
+  const claim = useSession(({ pattern }) => pattern?.claims.find((candidate) => candidate.id === id))
+  const found = useCounterexample()
+  if (!claim) return null
+  const { assumptionsOf, showCounterexample } = statusTexts[language]
+  return {
+    kind: 'assumptions',
+    title: assumptionsOf(claim.title[language]),
+    note: claim.assumes[language],
+    ...(found && { button: { label: showCounterexample, action: { kind: 'counterexample', ...found } } }),
+  }
 }
 
 /** Says what the safeguard that the user has last changed is for. Its button shows what goes wrong without it. */

@@ -1,6 +1,14 @@
 // The parts of the sentence above a comparison. Each clause is about the twin, and a figure ends with the open run's.
+import type { UnmetAssumptions } from '../../../pattern-api/claimLookups.ts'
+import { UNMET_ASSUMPTIONS } from '../../../runs/why/texts.ts'
 import { capitalize } from '../../../text/grammar.ts'
 import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
+
+const unguaranteedEn = (count: number, unmet: UnmetAssumptions) =>
+  `${enFormat.plural(count, 'is no longer violated, though it is', 'are no longer violated, though they are')} not guaranteed ${UNMET_ASSUMPTIONS[unmet].en}`
+
+const unguaranteedFr = (count: number, unmet: UnmetAssumptions) =>
+  `${frFormat.plural(count, 'n’est plus violée, sans être garantie', 'ne sont plus violées, sans être garanties')} ${UNMET_ASSUMPTIONS[unmet].fr}`
 
 const en = {
   /** `change` is a phrase such as “without ‘Circuit breaker’”. */
@@ -28,8 +36,8 @@ const en = {
     titles.length === 1 ? `“${titles[0]}”` : `${titles.length} ${areOthers ? 'other ' : ''}claims`,
   verdicts: {
     fixed: (count: number) => `${enFormat.plural(count, 'is', 'are')} no longer violated`,
-    unguaranteed: (count: number) =>
-      `${enFormat.plural(count, 'is no longer violated, though it is', 'are no longer violated, though they are')} not guaranteed in this run`,
+    settings: (count: number) => unguaranteedEn(count, 'settings'),
+    faults: (count: number) => unguaranteedEn(count, 'faults'),
     broken: (count: number) => `${enFormat.plural(count, 'is', 'are')} violated`,
     kept: (count: number) => `${enFormat.plural(count, 'is', 'are')} still violated`,
   },
@@ -62,8 +70,8 @@ const fr: typeof en = {
       : `${titles.length} ${areOthers ? 'autres ' : ''}propriétés`,
   verdicts: {
     fixed: (count) => frFormat.plural(count, 'n’est plus violée', 'ne sont plus violées'),
-    unguaranteed: (count) =>
-      `${frFormat.plural(count, 'n’est plus violée, sans être garantie', 'ne sont plus violées, sans être garanties')} dans cette exécution`,
+    settings: (count) => unguaranteedFr(count, 'settings'),
+    faults: (count) => unguaranteedFr(count, 'faults'),
     broken: (count) => frFormat.plural(count, 'est violée', 'sont violées'),
     kept: (count) => frFormat.plural(count, 'reste violée', 'restent violées'),
   },

@@ -156,12 +156,10 @@ test('counts apart the claims that the twin guarantees, and those that it only d
     describeDifferences(atEnd(run), atEnd(twinOf(run, { variant, parameters: {} }, models)), run.until, models, m)
   expect(compareWith('strong')).toEqual(['4 claims are no longer violated'])
   expect(compareWith('causal')).toEqual([
-    '2 claims are no longer violated, though they are not guaranteed in this run',
+    '2 claims are no longer violated, though they are not guaranteed with these settings',
     '“Causal consistency” is no longer violated',
   ])
-  expect(compareWith('causal', fr)[0]).toBe(
-    '2 propriétés ne sont plus violées, sans être garanties dans cette exécution',
-  )
+  expect(compareWith('causal', fr)[0]).toBe('2 propriétés ne sont plus violées, sans être garanties avec ces réglages')
 })
 
 test('lists the claims that only one of the variants makes', () => {

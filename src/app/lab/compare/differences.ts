@@ -2,7 +2,7 @@
 // The figure comes from the pictures if it can. Differences of a few milliseconds or messages are ignored.
 import type { Reading } from '../../../drawing/reading.ts'
 import type { Chart, Series } from '../../../pattern-api/chart.ts'
-import { assumptionsHoldIn } from '../../../pattern-api/claimLookups.ts'
+import { findUnmetAssumptions, type UnmetAssumptions } from '../../../pattern-api/claimLookups.ts'
 import { MESSAGES_RECEIVED_CHART } from '../../../pattern-api/defaultCharts.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { resolveSettings } from '../../../pattern-api/settings.ts'
@@ -52,7 +52,7 @@ export interface SideData {
 }
 
 /**
- * Returns at most three clauses on how the twin differs at time `t` (µs), such as "1 thread is waiting instead of 6".
+ * Returns a few clauses on how the twin differs at time `t` (µs), such as "1 thread is waiting instead of 6".
  * Returns none if it does not.
  */
 export function describeDifferences(
@@ -69,10 +69,12 @@ export function describeDifferences(
     const titles = open.run.design ? [] : claims.map(({ title }) => title[m.language])
     return titles.length > 0 ? [`${texts.claims(titles, areOthers)} ${texts.verdicts[kind](titles.length)}`] : []
   }
-  const guaranteed = violations.fixed.filter((claim) => assumptionsHoldIn(twin.run, pattern, claim))
-  const others = violations.fixed.filter((claim) => !guaranteed.includes(claim))
-  // At the end of the sentence, the caveat would seem to cover the guaranteed claims too.
-  const fixed = [...claimClause('unguaranteed', others), ...claimClause('fixed', guaranteed, others.length > 0)]
+  const fixedWith = (unmet?: UnmetAssumptions) =>
+    violations.fixed.filter((claim) => findUnmetAssumptions(twin.run, pattern, claim) === unmet)
+  // At the end of the sentence, a caveat would seem to cover the guaranteed claims too.
+  const fixed = (['settings', 'faults', undefined] as const)
+    .filter((unmet) => fixedWith(unmet).length > 0)
+    .flatMap((unmet, index) => claimClause(unmet ?? 'fixed', fixedWith(unmet), index > 0))
   const broken = claimClause('broken', violations.broken)
   if (fixed.length > 0 && broken.length > 0) return [...fixed, ...broken]
   const readings = compareReadings(open, twin, m)

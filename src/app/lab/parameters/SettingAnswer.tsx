@@ -2,8 +2,9 @@
 import { useEffect, useRef } from 'react'
 import { useSession } from '../../../session/store.ts'
 import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
+import { createWhatIfRunner } from '../../../worker/impactRunner.ts'
 import { compareWith } from '../../display/comparison/comparisonActions.ts'
-import { useWhatIfOutcome } from '../../display/narration/whatIfOutcome.ts'
+import { useJobResult } from '../../display/status/useJobResult.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { COMPARED_S, type SettingChange } from './latestSetting.ts'
@@ -20,7 +21,7 @@ export function SettingAnswer({ parameter, formerValue, job, leavesOutFault }: S
   const isAnswered = useSession(
     ({ comparison, run }) => (!comparison || !!comparison.pair) && run?.program === undefined,
   )
-  const outcome = useWhatIfOutcome(isAnswered ? job : null, SETTLING_MS)
+  const outcome = useJobResult(createWhatIfRunner, isAnswered ? job : null, SETTLING_MS)
   const answer = useRef<HTMLDivElement>(null)
   // The status and the list of changes appear above it, and may push it out of view.
   useEffect(() => {

@@ -10,7 +10,7 @@ import { closeDialog, useUiStore } from '../../ui/state/uiStore.ts'
 /** Plays the run up to the violation of `claim` at `at` (µs) or, with `skip`, opens it there. */
 export async function showViolation(run: Run, claim: string, at: number, skip: boolean): Promise<void> {
   closeDialog()
-  const problems = await openFound(run, { atUs: skip ? at : 0 })
+  const problems = await openFound(run, claim, { atUs: skip ? at : 0 })
   if (problems.length > 0) return
   revealStage()
   if (!skip) playToResult({ from: 0, at })
@@ -21,13 +21,16 @@ export async function showViolation(run: Run, claim: string, at: number, skip: b
 export async function explainViolation(run: Run, claim: string, at: number): Promise<void> {
   closeDialog()
   revealStage()
-  await openFound(run, { atUs: at, why: { claim, shouldSeek: false } })
+  await openFound(run, claim, { atUs: at, why: { claim, shouldSeek: false } })
 }
 
-/** A search that starts in a “what if?” keeps the way back to its story. */
-function openFound(run: Run, options: OpenOptions) {
+/** A search that starts in a “what if?” keeps the way back to its step, but nothing else of the story. */
+function openFound(run: Run, claim: string, options: OpenOptions) {
   const { open, opening } = useSession.getState()
-  return open(run, { speed: 'auto', playing: false, whatIf: opening.whatIf, ...options })
+  const story = opening.story ?? opening.whatIf?.found?.story
+  const whatIf = opening.whatIf &&
+    story && { stepRef: opening.whatIf.stepRef, violatedInStory: [], found: { claim, story } }
+  return open(run, { speed: 'auto', playing: false, whatIf, ...options })
 }
 
 /** Highlights the evidence once the playhead and the simulation have both reached it, unless the run changes first. */

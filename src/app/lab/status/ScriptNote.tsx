@@ -1,4 +1,4 @@
-// Says that a “what if?” has stopped the story's script, and offers the story's next event.
+// Says that a “what if?” has stopped the story's script, and offers the story's next event. It also introduces a run that the search has found.
 import { useMemo } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { findNextLines, hasStoppedScript } from '../../../runs/scripts/storyScript.ts'
@@ -21,6 +21,10 @@ export function ScriptNote({ pattern }: { readonly pattern: Pattern }) {
   const wording = useWording()
   const job = useChangedStory()
   const next = useMemo(() => (job ? findNextLines(job.story, job.run, pattern) : []), [job, pattern])
+  const violated = useSession(({ opening, past }) =>
+    past.length === 0 ? pattern.claims.find(({ id }) => id === opening.whatIf?.found?.claim) : undefined,
+  )
+  if (violated) return <p className={css.found}>{texts.foundRun(violated.title[wording.lang])}</p>
   if (!job || !hasStoppedScript(job.story, job.run, pattern)) return null
   const labels = next.map((line) => describeAction(line, wording))
   return (

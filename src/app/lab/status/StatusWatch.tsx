@@ -46,11 +46,12 @@ function useNeedsCard(run: Run | null, hasFault: boolean): boolean {
   const hasOwnVerdict = useUiStore(({ leftTab, mobilePanel, designTab }) =>
     run?.design ? designTab !== 'run' : run?.exercise !== undefined && (mobilePanel ?? leftTab) !== 'lab',
   )
-  return useSession(({ status, comparison, origin, past }) => {
+  return useSession(({ status, comparison, origin, past, opening }) => {
     const isUntouched = past.length === 0
     if (!run || status === 'failed' || (run.challenge !== undefined && isUntouched)) return false
     // Only the lab has the panels that show a verdict, or the differences of a comparison.
     if (isLab && (hasOwnVerdict || (comparison && !comparison.pair))) return false
+    if (opening.whatIf?.found) return true
     // An unedited situation keeps its own texts until it ends. Outside the lab, they are not there to answer an edit that has led to it.
     if (origin?.isEdited === false && (isLab ? !hasEnded : isUntouched)) return false
     if (hasFault) return isLab || (answersAuthor && !comparison) || !isUntouched

@@ -53,8 +53,8 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
   const hasYourTurn = useScreenHas('yourTurn')
   const isSideways = useSideways()
   const events = useWhatIfEvents(pattern)
-  const baseline = useFinalAnswer()?.baseline
-  const tellsWhatIf = events.length > 0 || baseline !== undefined
+  const { baseline, unguaranteed } = useFinalAnswer() ?? {}
+  const tellsWhatIf = events.length > 0 || baseline !== undefined || unguaranteed !== undefined
   const hasMore = hasCard && (hasNote || tellsWhatIf || (hasYourTurn && suggestion !== undefined))
   const runTitle = useSideNames().open
   // An edit changes the history, and so folds the card, which would hide the edit's effect.
@@ -133,7 +133,7 @@ function Sheet({ isUnfolded, children }: { readonly isUnfolded: boolean; readonl
   const sheet = useRef<HTMLDivElement>(null)
   useRefit(sheet, isUnfolded ? loosen : tighten)
   return (
-    <div ref={sheet} className={css.sheet} data-unfolded={isUnfolded}>
+    <div ref={sheet} className={css.sheet} data-unfolded={isUnfolded} data-has-room={isUnfolded}>
       {children}
     </div>
   )

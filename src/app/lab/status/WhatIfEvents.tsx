@@ -1,12 +1,12 @@
 // The events of a “what if?” up to the playhead: the user's lines, the captions that they have led to, and the story's
-// later lines, whose effects would otherwise pass for those of the user's change.
+// later lines, whose effects would otherwise pass for those of the user's change. A run that the search has found lists all its lines.
 
 import { useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { isFaultOrRepairIn } from '../../../pattern-api/faultActions.ts'
 import { narrateFault, narrateFaultEnd } from '../../../pattern-api/narrateFault.ts'
-import { listLaterLines } from '../../../runs/scripts/laterLines.ts'
+import { listLaterLines, listTimedLines } from '../../../runs/scripts/laterLines.ts'
 import { listOwnLines, type TimedLine } from '../../../runs/scripts/storyScript.ts'
 import { recording, useSession } from '../../../session/store.ts'
 import { startTime } from '../../../sim/intervention.ts'
@@ -53,7 +53,11 @@ export function useWhatIfEvents(pattern: Pattern): Event[] {
   const { lang, nodes } = wording
   const job = useChangedStory()
   const answer = useWhatIfAnswer(job)
-  const own = useMemo(() => (job ? withoutDiskCrashes(listOwnLines(job.story, job.run, pattern)) : []), [job, pattern])
+  const found = useSession(({ opening, run }) => opening.whatIf?.found && run)
+  const own = useMemo(() => {
+    if (found) return withoutDiskCrashes(listTimedLines(found))
+    return job ? withoutDiskCrashes(listOwnLines(job.story, job.run, pattern)) : []
+  }, [found, job, pattern])
   const stepUs = useSession(({ opening }) => opening.atUs)
   const scripted = useMemo(
     () => (job ? withoutDiskCrashes(listLaterLines(job.story, job.run, pattern, stepUs)) : []),

@@ -11,13 +11,14 @@ import type { CardAction } from '../../display/status/useCardStep.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
 import { openSearch } from '../../ui/state/uiStore.ts'
 import { interventionTime, repairAt } from '../faults/activeFaults.ts'
-import { highlightOnArrival } from '../search/showViolation.ts'
+import { highlightOnArrival, showViolation } from '../search/showViolation.ts'
 import { firstFaultTime } from './firstFaultTime.ts'
 import { showHarm } from './showHarm.ts'
 
 export function takeStep(step: CardAction, pattern: Pattern): void {
   if (step.kind === 'harm') showHarm(step.situation, pattern)
   else if (step.kind === 'search') openSearch(step.claim)
+  else if (step.kind === 'counterexample') void showViolation(step.run, step.claim, step.at, false)
   else if (step.kind === 'repair') repair(step, pattern)
   else if (step.kind === 'startAgain') startAgain()
   else if (step.kind === 'setting') replayWith(step.run, pattern, playhead())

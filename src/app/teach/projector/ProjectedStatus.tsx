@@ -94,12 +94,13 @@ export function ProjectedStatus({ pattern, run, place }: Props) {
 
 function ChangedSettings({ pattern, run }: Pick<Props, 'pattern' | 'run'>) {
   const past = useSession((session) => session.past)
+  const story = useWhatIf()?.found?.story
   const describe = useChangeDescriber(pattern, run)
   const { language } = useMessages()
   // A situation that an edit has led to brings settings that the teacher did not choose.
   const reached = useSession(({ origin }) => (origin?.isEdited ? undefined : origin?.situation))
   if (reached && past.length > 0) return <p>{reached.title[language]}</p>
-  const changes = listChanges(openedRunOf(run, past), run, pattern).filter(
+  const changes = listChanges(story ?? openedRunOf(run, past), run, pattern).filter(
     ({ kind }) => kind === 'variant' || kind === 'parameter',
   )
   return changes.length > 0 && <p>{changes.map(describe).join(' · ')}</p>

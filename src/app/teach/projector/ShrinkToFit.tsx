@@ -25,9 +25,14 @@ export function ShrinkToFit({ className = '', onlyWith = '*', children }: Props)
   )
 }
 
+/** A text that can fold does so before anything is made smaller. */
 function shrink(box: HTMLElement): void {
-  for (const zoom of ZOOMS) {
+  const fitsAt = (zoom: number) => {
     box.style.setProperty('--fit', String(zoom))
-    if (box.scrollHeight <= box.clientHeight) return
+    return box.scrollHeight <= box.clientHeight
   }
+  box.dataset.hasRoom = 'true'
+  if (fitsAt(1)) return
+  box.dataset.hasRoom = 'false'
+  ZOOMS.some(fitsAt)
 }
