@@ -36,6 +36,8 @@ export interface Difference {
   readonly isLatency?: true
   /** The claim that it calls no longer violated, if it adds that this claim is not guaranteed. */
   readonly unguaranteed?: Claim
+  /** True if the run no longer tests that claim. */
+  readonly isUntested?: boolean
 }
 
 type Comparison = (before: Result, after: Result) => Difference | undefined
@@ -85,7 +87,7 @@ export function findEndedViolation(before: Result, after: Result): Difference | 
     en: `${clause.en}, though it is not guaranteed ${UNMET_ASSUMPTIONS[unmet].en}`,
     fr: `${clause.fr}, sans être garantie ${UNMET_ASSUMPTIONS[unmet].fr}`,
   }
-  return { clause: qualified, kind: 'claimKept', unguaranteed: claim }
+  return { clause: qualified, kind: 'claimKept', unguaranteed: claim, isUntested: !after.held.includes(claim) }
 }
 
 /** The price of a gain that has no other. It is no difference, so the list of differences leaves it out. */

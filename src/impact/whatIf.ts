@@ -145,7 +145,9 @@ function answerTakeOver(
   const count = level === 'stopped' ? undefined : compareBadResponses(before, after)
   // A fault gets no credit for a gain.
   const harm = count?.kind === 'harm' ? count : undefined
-  const difference = hasFault ? harm : (findEndedViolation(before, after) ?? count)
+  const ended = findEndedViolation(before, after)
+  // A repair often leaves a claim untested, and a count then says more.
+  const difference = hasFault ? harm : ended?.isUntested ? (count ?? ended) : (ended ?? count)
   const comparison = difference && (areSeveral ? againstBaseline(difference) : withChange(change, difference))
   const claim = findNewViolation(before, after)?.claim
   const panel = { ...compareEnds(before.status, after.status, change), unguaranteed: difference?.unguaranteed?.id }
@@ -177,8 +179,7 @@ function pickDifferences(
   if (!main) return []
   if (main.kind === 'harm') return [main, differences.find(({ kind }) => kind === 'claimKept')]
   const price = differences.find(({ kind, isLatency }) => kind === 'harm' && !(isLatency && main.unguaranteed))
-  const isUntested = main.unguaranteed && !after.held.includes(main.unguaranteed)
-  const gain = isUntested ? differences.find(({ kind, compares }) => kind === 'gain' && !compares) : undefined
+  const gain = main.isUntested ? differences.find(({ kind, compares }) => kind === 'gain' && !compares) : undefined
   return [main, price ?? findRemainingViolation(after) ?? gain]
 }
 

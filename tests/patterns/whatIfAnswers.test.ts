@@ -164,6 +164,12 @@ describe('the answer', () => {
     expect(answer().says.en).not.toContain('no longer')
   })
 
+  test('tells a repair its count, rather than a claim that it leaves untested', async () => {
+    const { session, story, pattern, t, answer } = await startWhatIf('circuit-breaker/ten-threads', 'slow-service')
+    session().applyEdit((run) => withRepairs(run, pattern, { faults: story.interventions.filter(isFault) }, t), t)
+    expect(answer().says.en).toMatch(/With your change, no request fails, against \d+ before\.$/)
+  })
+
   test('does not count as harm the failure of requests that only waited before', async () => {
     const { says } = await ask('api-gateway/one-door', 'single-point-of-failure', 'restart gateway at NOW')
     expect(says).not.toMatch(/fail instead/)
