@@ -77,6 +77,24 @@ const ENDINGS: readonly (readonly [RunDescription, RegExp])[] = [
     /^behind: .* \d+ orders are not stored yet\.$/,
   ],
   [
+    {
+      pattern: 'async-messaging',
+      variant: 'queued',
+      parameters: { retry: false },
+      interventions: ['crash queue at 2s'],
+    },
+    /: The queue is down, so no order is confirmed\. \d+ orders were never confirmed\./,
+  ],
+  [
+    {
+      pattern: 'async-messaging',
+      variant: 'queued',
+      parameters: { retry: false, persistent: false },
+      interventions: ['crash db at 1s', 'crash queue at 4s'],
+    },
+    /\. \d+ confirmed orders are lost and \d+ orders were never confirmed\./,
+  ],
+  [
     { pattern: 'pipeline', interventions: ['drop 20% on * from 3.7s', 'crash price3 at 5.3s'], until: '7.5s' },
     /: Pricing 3 is down, and all links lose messages\..* \d+ orders wait in Queue 1\.$/,
   ],

@@ -30,6 +30,8 @@ export interface Orders extends Outages {
   readonly waiting: SortedMap<Order>
   readonly queued: number
   readonly lost: number
+  /** How many of the lost orders had been confirmed to the customer. */
+  readonly lostAccepted: number
   /** The first order that was both accepted and lost. */
   readonly firstAcceptedLoss: Order | null
   /** The longest time from placing an order to its confirmation, to any response, to its storage, and to its loss while it waited (µs). */
@@ -42,6 +44,7 @@ const START: Orders = {
   waiting: SortedMap.EMPTY,
   queued: 0,
   lost: 0,
+  lostAccepted: 0,
   firstAcceptedLoss: null,
   longest: { accepted: 0, answered: 0, stored: 0, lost: 0 },
 }
@@ -50,6 +53,12 @@ const NO_COPIES: Copies = { shop: 0, network: 0, queue: 0, queueDisk: 0, dbMemor
 
 const isWaiting = ({ stored, lost }: Order) => stored === null && lost === null
 const isQueued = (order: Order) => isWaiting(order) && order.copies.queue > 0
+const isAcceptedLoss = ({ accepted, lost }: Order) => accepted !== null && lost !== null
+
+/** Splits the lost orders. Beside a queue, those that were never confirmed are counted apart, since it did not lose them. */
+export function countLosses({ lost, lostAccepted }: Orders, variant: string) {
+  return variant === 'synchronous' ? { lost, unconfirmed: 0 } : { lost: lostAccepted, unconfirmed: lost - lostAccepted }
+}
 
 export function ordersFold(variant: string): TraceFold<Orders, MessagingTrace> {
   return {
@@ -138,7 +147,8 @@ function update(orders: Orders, old: Order, changed: Order, t: number): Orders {
     waiting: isWaiting(order) ? orders.waiting.set(call, order) : orders.waiting.delete(call),
     queued: orders.queued + Number(isQueued(order)) - Number(isQueued(old)),
     lost: orders.lost + Number(order.lost !== null) - Number(old.lost !== null),
-    firstAcceptedLoss: orders.firstAcceptedLoss ?? (accepted !== null && order.lost !== null ? order : null),
+    lostAccepted: orders.lostAccepted + Number(isAcceptedLoss(order)) - Number(isAcceptedLoss(old)),
+    firstAcceptedLoss: orders.firstAcceptedLoss ?? (isAcceptedLoss(order) ? order : null),
     longest: {
       accepted: Math.max(orders.longest.accepted, (accepted ?? 0) - placedAt),
       answered: Math.max(orders.longest.answered, copies.shop < old.copies.shop ? t - placedAt : 0),

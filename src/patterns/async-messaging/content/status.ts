@@ -14,8 +14,8 @@ import { NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/troub
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { counted } from '../../../text/sentences.ts'
-import { type Orders, ordersFold } from '../claims/orders.ts'
+import { counted, joinPhrases } from '../../../text/sentences.ts'
+import { countLosses, type Orders, ordersFold } from '../claims/orders.ts'
 import type { MessagingSettings } from '../parameters.ts'
 import type { MessagingTrace } from '../protocol/trace.ts'
 
@@ -43,12 +43,34 @@ export function statusRules(settings: MessagingSettings, variant: string): Statu
     fold: ordersFold(variant),
     examines: ROUTE_FAULTS.filter((kind) => kind !== 'skew' || variant !== 'batch'),
     absorbs: absorbingWithDisks({ ...ABSORBED, ...(variant !== 'batch' && CLOCKS) }),
-    findLoss: ({ folded: { lost } }) =>
-      lost > 0
-        ? counted(lost, ['# order is lost', '# orders are lost'], ['# commande est perdue', '# commandes sont perdues'])
-        : undefined,
+    findLoss: ({ folded }) => describeLosses(folded, variant),
     status: (present) => statusOf(present, settings, variant === 'batch'),
   }
+}
+
+function describeLosses(orders: Orders, variant: string): LocalizedText | undefined {
+  if (orders.lost === 0) return undefined
+  const { lost, unconfirmed } = countLosses(orders, variant)
+  if (variant === 'synchronous')
+    return counted(
+      lost,
+      ['# order is lost', '# orders are lost'],
+      ['# commande est perdue', '# commandes sont perdues'],
+    )
+  return joinPhrases([
+    lost > 0 &&
+      counted(
+        lost,
+        ['# confirmed order is lost', '# confirmed orders are lost'],
+        ['# commande confirmée est perdue', '# commandes confirmées sont perdues'],
+      ),
+    unconfirmed > 0 &&
+      counted(
+        unconfirmed,
+        ['# order was never confirmed', '# orders were never confirmed'],
+        ['# commande n’a jamais été confirmée', '# commandes n’ont jamais été confirmées'],
+      ),
+  ])
 }
 
 /** Counts the orders wherever they are, whereas the picture's “waiting” counts those in the queue. */

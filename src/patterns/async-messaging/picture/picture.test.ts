@@ -44,3 +44,10 @@ test('the longest wait to be stored does not fall when that order is lost', () =
   // They were placed from 1.5 s to 6.5 s.
   expect(texts).toEqual(expect.arrayContaining(['11 lost', expect.stringMatching(/^5\.5\ss$/)]))
 })
+
+test('beside a queue, orders that were never confirmed are not counted as lost', () => {
+  const spec = { variant: 'queued', parameters: { requestRate: 2, arrivals: 'regular', retry: false }, untilMs: 9000 }
+  const [drawing] = drawSample(picture, finalSample(pattern, { ...spec, interventions: ['crash queue at 1.99s'] }))
+  const texts = drawing?.shapes.flatMap(({ text }) => text?.content ?? [])
+  expect(texts?.filter((text) => /lost|unconfirmed/.test(text))).toEqual([expect.stringMatching(/^\d+ unconfirmed$/)])
+})

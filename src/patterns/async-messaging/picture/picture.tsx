@@ -33,7 +33,7 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import { formatShortDuration } from '../../../text/durations.ts'
 import { pluralize } from '../../../text/pluralize.ts'
-import { type Order, type Orders, ordersFold } from '../claims/orders.ts'
+import { countLosses, type Order, type Orders, ordersFold } from '../claims/orders.ts'
 import type { MessagingSettings } from '../parameters.ts'
 import { type MessagingTrace, timers } from '../protocol/trace.ts'
 
@@ -55,6 +55,10 @@ const TEXTS = {
   failed: { en: 'Order not confirmed', fr: 'Commande non confirmée' },
   waiting: (count: number) => ({ en: `${count} waiting`, fr: `${count} en attente` }),
   lost: (count: number) => ({ en: `${count} lost`, fr: `${count} ${pluralize('fr', count, 'perdue', 'perdues')}` }),
+  unconfirmed: (count: number) => ({
+    en: `${count} unconfirmed`,
+    fr: `${count} non ${pluralize('fr', count, 'confirmée', 'confirmées')}`,
+  }),
   stored: (count: number) => ({
     en: `${count} stored`,
     fr: `${count} ${pluralize('fr', count, 'enregistrée', 'enregistrées')}`,
@@ -142,13 +146,16 @@ function database({ folded, settings, variant, lang }: Props): Part {
 }
 
 /** A lost order keeps its key, so it falls out of the place that had its last copy. */
-function lostOrders({ folded, lang }: Props): Part {
+function lostOrders({ folded, variant, lang }: Props): Part {
   const tokens = latestOrders(folded, folded.lost > 0 ? SEARCHED_ORDERS : 0)
     .filter(({ lost }) => lost !== null)
     .map((order): Token => ({ ...dotOf(order), shape: 'cross' }))
-  const count = note(TEXTS.lost(folded.lost)[lang], { hue: 'bad', longest: TEXTS.lost(1000)[lang] })
+  const losses = countLosses(folded, variant)
+  const countOf = (kind: keyof typeof losses) =>
+    shownIf(losses[kind] > 0, note(TEXTS[kind](losses[kind])[lang], { hue: 'bad', longest: TEXTS[kind](1000)[lang] }))
+  const counts = [countOf('lost'), variant !== 'synchronous' && countOf('unconfirmed')]
   const crosses = recent({ tokens, length: 10, perRow: 5 })
-  return named('lost', shownIf(folded.lost > 0, column([crosses, count], { gap: 'text' })))
+  return named('lost', shownIf(folded.lost > 0, column([crosses, ...counts], { gap: 'text' })))
 }
 
 /** The longest waits so far. Those that are not over count too, and so do those that ended in a loss. */
@@ -207,17 +214,24 @@ function scene(props: Props, levels: readonly Level[]): Scene<MessagingTrace> {
 }
 
 function describe(props: Props, levels: readonly Level[]): string {
-  const { folded, lang } = props
-  const counts = [TEXTS.waiting(folded.waiting.size), TEXTS.stored(countStored(folded)), TEXTS.lost(folded.lost)]
+  const { folded, variant, lang } = props
+  const { lost, unconfirmed } = countLosses(folded, variant)
+  const counts = [TEXTS.waiting(folded.waiting.size), TEXTS.stored(countStored(folded)), TEXTS.lost(lost)]
+  if (unconfirmed > 0) counts.push(TEXTS.unconfirmed(unconfirmed))
   const waits = waitsOf(props).map(({ name, value }) => `${name} ${value}`)
   return `${[...counts.map((text) => text[lang]), ...waits, TEXTS.peak(recentPeak(levels, props.t))[lang]].join(', ')}.`
 }
 
-function readings({ folded }: Props): Reading[] {
+/** It counts both kinds of loss, so that a run with a queue can be compared with one without. */
+function readings({ folded, variant }: Props): Reading[] {
+  const [en, one, several] =
+    countLosses(folded, variant).unconfirmed > 0
+      ? [' or unconfirmed', ' ou non confirmée', ' ou non confirmées']
+      : ['', '', '']
   return [
     countReading(folded.lost, {
-      en: ['order is lost', 'orders are lost'],
-      fr: ['commande est perdue', 'commandes sont perdues'],
+      en: [`order is lost${en}`, `orders are lost${en}`],
+      fr: [`commande est perdue${one}`, `commandes sont perdues${several}`],
     }),
   ]
 }
