@@ -91,15 +91,12 @@ export function raftStatus(options: RaftOptions): StatusRules<Folded> {
     status(present) {
       const servers = membersOf(present, options.role)
       const clients = membersOf(present, 'client').filter(present.isRunning)
-      const termOf = (node: string) => voterFields.of(present.nodes[node]).term ?? 0
       const leaders = servers
         .filter((node) => present.isRunning(node) && present.nodes[node]?.state === 'leader')
-        .sort((a, b) => termOf(b) - termOf(a))
+        .sort((a, b) => termOf(present, b) - termOf(present, a))
       const strain = findStrain(present, [...servers, ...clients])
       const cluster = { ...present, ...options, servers, clients, leaders, strain }
-      const leader = leaders.find(
-        (node) => hasMajority(cluster, node) && groupOf(cluster, node).every((other) => termOf(other) <= termOf(node)),
-      )
+      const leader = leaders.find((node) => hasMajority(cluster, node) && rivalsOf(cluster, node).length === 0)
       return leader ? withLeader(cluster, leader) : withoutLeader(cluster)
     },
   }
@@ -129,6 +126,33 @@ function groupOf(cluster: Cluster, server: string): string[] {
 
 function hasMajority(cluster: Cluster, server: string, voters = groupOf(cluster, server)): boolean {
   return voters.length >= majorityOf(membersFor(cluster, server).length)
+}
+
+const termOf = ({ nodes }: Present<Folded>, server: string) => voterFields.of(nodes[server]).term ?? 0
+
+/** The servers within its reach that have a higher term. */
+function rivalsOf(cluster: Cluster, server: string): string[] {
+  return groupOf(cluster, server).filter((other) => termOf(cluster, other) > termOf(cluster, server))
+}
+
+/** Describes a leader that still has a majority in its term, and so commits until a rival's higher term reaches it. */
+function describeChallengedLeader(cluster: Cluster): LocalizedText | undefined {
+  const { count, at } = cluster.folded.elections
+  for (const leader of cluster.leaders) {
+    const rivals = rivalsOf(cluster, leader)
+    const followers = groupOf(cluster, leader).filter((server) => !rivals.includes(server))
+    if (!hasMajority(cluster, leader, followers)) continue
+    if (count >= UNSTABLE.elections && cluster.t - at < UNSTABLE.forUs)
+      return {
+        en: 'A leader is elected and deposed again and again.',
+        fr: 'Les leaders sont élus puis destitués, les uns après les autres.',
+      }
+    return {
+      en: `@${leader} still leads, but @${rivals[0]} has a higher term.`,
+      fr: `@${leader} est encore leader, mais @${rivals[0]} a un mandat plus élevé.`,
+    }
+  }
+  return undefined
 }
 
 function canWinInTime(cluster: Cluster, server: string): boolean {
@@ -185,10 +209,12 @@ function withoutLeader(cluster: Cluster): Status {
       `@${rival} is back with a higher term, so @${leader} steps down. Without Pre-Vote, even a failed election raises the term.`,
       `@${rival} revient avec un mandat plus élevé, donc @${leader} perd sa place de leader. Sans Pre-Vote, même une candidature ratée augmente le mandat.`,
     )
+  const challenged = describeChallengedLeader(cluster)
   if (strain) {
     const missing = members.filter((server) => !group.includes(server))
     const out = missing.length > 0 && describeMissing(cluster, missing, members.length, noun)
     const { en, fr } = toSentence(describeStrain(strain, out))
+    if (challenged) return say(null, `${en} ${challenged.en}`, `${fr} ${challenged.fr}`)
     if (electable.some((server) => canWinInTime(cluster, server)))
       return say(null, `${en} There is no working leader.`, `${fr} Aucun leader n’est en fonction.`)
     const why = {
@@ -198,7 +224,9 @@ function withoutLeader(cluster: Cluster): Status {
     return say(null, `${en} There is no leader, as ${why.en}.`, `${fr} Il n’y a pas de leader, car ${why.fr}.`)
   }
   const candidates = servers.filter((server) => cluster.nodes[server]?.state === 'candidate')
-  if (settings.heartbeatInterval === 0 && candidates.length === 0) return TIMERS_OFF
+  const isIdle = settings.heartbeatInterval === 0 && candidates.length === 0
+  if (challenged) return say(cluster.randomizedTimeouts && !isIdle ? electing : null, challenged.en, challenged.fr)
+  if (isIdle) return TIMERS_OFF
   if (!cluster.randomizedTimeouts)
     return say(
       null,

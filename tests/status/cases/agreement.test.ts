@@ -147,3 +147,10 @@ test.each([
     /^degraded: .* accepts some writes twice/,
   )
 })
+
+test('a leader with a majority in its term is not called missing while a slow server keeps deposing it', async () => {
+  const setup = { variant: 'raft', parameters: { nodes: 3 } }
+  const statuses = await play('leader-election', ['delay +400ms on n3--* from 2s'], 20, setup)
+  expect(statuses.at(-1)).toMatch(/The links of n3 add 400\sms\. A leader is elected and deposed again and again\./)
+  expect(statuses).toContainEqual(expect.stringMatching(/n\d still leads, but n3 has a higher term\./))
+})
