@@ -88,6 +88,10 @@ const CASES: readonly (readonly [RunDescription, RegExp])[] = [
     { pattern: 'service-registry', interventions: ['crash s1 at 3s', 'drop 30% on client--* from 4s'] },
     /^degraded: Instance 1 is down, and the links of the client lose messages\. \d+ of the last 20 requests failed\.$/,
   ],
+  [
+    { pattern: 'service-registry', interventions: ['crash registry at 3s', 'restart registry at 4s'], until: '6s' },
+    /^working: After a restart, the registry ignores lookups for 30\ss, but requests still go to/,
+  ],
   // Its 20 workers could handle 2.5 requests a second, but the 5 permits only let it answer one.
   [
     { pattern: 'bulkhead', interventions: ['slow b x100 from 2s'] },

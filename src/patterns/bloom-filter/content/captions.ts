@@ -20,7 +20,7 @@ export function captions(settings: BloomSettings, variant: string): Captions {
     const verdict = verdictIn(event, before)
     if (!verdict) return null
     const { name, isNegative, isStored } = verdict
-    if (isNegative) return isStored ? falseNegativeCaption(name) : absentKeyCaption(name)
+    if (isNegative) return isStored ? falseNegativeCaption(name) : absentKeyCaption(name, variant)
     return isStored ? null : falsePositiveCaption(name, variant)
   })
 }
@@ -33,14 +33,20 @@ const falseNegativeCaption = (name: string): Caption => ({
   },
 })
 
-const absentKeyCaption = (name: string): Caption => ({
-  node: 'filter',
-  once: 'no',
-  says: {
-    en: `A bit of “${name}” is 0, so the store need not search.`,
-    fr: `Un des bits de « ${name} » vaut 0 : le stockage n’a pas à chercher cette clé.`,
-  },
-})
+function absentKeyCaption(name: string, variant: string): Caption {
+  const gain =
+    variant === 'spamList'
+      ? { en: 'this sender is not blocked', fr: 'cet expéditeur n’est pas bloqué' }
+      : { en: 'the store need not search', fr: 'le stockage n’a pas à chercher cette clé' }
+  return {
+    node: 'filter',
+    once: 'no',
+    says: {
+      en: `A bit of “${name}” is 0, so ${gain.en}.`,
+      fr: `Un des bits de « ${name} » vaut 0 : ${gain.fr}.`,
+    },
+  }
+}
 
 function falsePositiveCaption(name: string, variant: string): Caption {
   const harm =

@@ -32,6 +32,11 @@ interface Discovery extends Present<number | null, RegistryTrace> {
 
 const INSTANCES = { en: 'instances', fr: 'instances' }
 
+const WARMING_UP = {
+  en: `After a restart, @registry ignores lookups for ${formatMs(WARM_UP_MS).en}`,
+  fr: `Après un redémarrage, @registry ne répond pas pendant ${formatMs(WARM_UP_MS).fr}`,
+}
+
 const REASONS = {
   renewed: {
     en: 'heartbeats still renew every lease in time',
@@ -112,12 +117,11 @@ function findStop(now: Discovery): Ruling | undefined {
       `${lost.en}, and no such instance can register.`,
       `${lost.fr}, et celles qui le sont ne peuvent pas s’enregistrer.`,
     )
-  const wait = formatMs(WARM_UP_MS)
   return now.isWarmingUp
     ? say(
         'degraded',
-        `After a restart, @registry ignores lookups for ${wait.en}, so @${caller} finds no working instance.`,
-        `Après un redémarrage, @registry ne répond pas pendant ${wait.fr}, donc @${caller} ne trouve aucune instance disponible.`,
+        `${WARMING_UP.en}, so @${caller} finds no working instance.`,
+        `${WARMING_UP.fr}, donc @${caller} ne trouve aucune instance disponible.`,
       )
     : say(
         'degraded',
@@ -195,11 +199,7 @@ function findSlowCalls(now: Discovery): Ruling | undefined {
 function withTrueList(now: Discovery): Ruling {
   const { caller, instances, called, settings, canSend } = now
   const list = counted(called.length, ['# instance', '# instances'], ['# instance', '# instances'])
-  const warmingUp = {
-    en: '@registry has restarted and ignores lookups',
-    fr: '@registry a redémarré et ne répond pas encore',
-  }
-  const noLookup = findNoReply(now, caller, 'registry') ?? (now.isWarmingUp && warmingUp)
+  const noLookup = findNoReply(now, caller, 'registry') ?? (now.isWarmingUp && WARMING_UP)
   if (noLookup)
     return say(
       'working',
