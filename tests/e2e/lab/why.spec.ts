@@ -88,8 +88,13 @@ test('a link opens the explanation, which applies a remedy and follows edits, an
   await expect(clock).toHaveText(/^2\.810/)
   expect((await lab.readShareDialog()).link).toContain('&why=no-double-effect&')
   const key = lab.panel.getByRole('checkbox', { name: 'Idempotency key' })
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await panel.getByRole('button', { name: texts.apply }).click()
   await expect(key).toBeChecked()
+  // It stays paused at the former violation, so nothing may say that it starts again.
+  expect(await page.getByText(/^The run starts again/).count()).toBe(0)
+  await expect(clock).toHaveText(/^2\.810/)
+  await page.emulateMedia({ reducedMotion: 'reduce' })
   await expect(panel.getByRole('heading', { name: texts.appliedTitle })).toBeFocused()
   await expect(panel.getByRole('status')).toContainText('then holds')
   expect((await lab.readShareDialog()).link).not.toContain('why=')

@@ -14,7 +14,8 @@ export function searchCommands({ open }: CommandContext): readonly Command[] {
       group: 'action',
       title: toLocalizedText(({ claims }) => claims.searchForViolation),
       category: title,
-      keywords: 'explore shrink counterexample explorer casser rompre contre-exemple',
+      keywords:
+        'search find faults violation explore shrink counterexample chercher recherche trouver pannes explorer casser rompre contre-exemple',
       icon: 'search',
       run: () => openSearch(id),
     }))

@@ -17,7 +17,7 @@ const useLastApplied = create<{ readonly applied: AppliedRemedy | null }>()(() =
 
 /** An ordinary edit of the open run. The stage then shows the instant (µs) at which the claim was violated. */
 export function applyRemedy(remedy: TestedRemedy, atUs: number): void {
-  const { pattern, why, applyEdit, compare } = useSession.getState()
+  const { pattern, why, applyEdit, compare, clearToast } = useSession.getState()
   if (!pattern) return
   const problems = applyEdit((run) => twinOf(run, remedy.comparison, pattern))
   reportProblems(problems)
@@ -26,6 +26,8 @@ export function applyRemedy(remedy: TestedRemedy, atUs: number): void {
   // The twin may have had this very change.
   compare(null)
   pauseAt(atUs)
+  // A new setting announces that the run starts again, which this one does not.
+  clearToast()
   useLastApplied.setState({ applied: { remedy, claim: why?.claim, run } })
 }
 

@@ -42,6 +42,10 @@ test.each(cards)(
   },
 )
 
+test.each(['search for faults', 'find a violation', 'recherche de pannes'])('“%s” leads to the search', (query) => {
+  expect(titles(query)[0]).toBe('Break it for me')
+})
+
 test.each(['quiz', 'revision', 'exam', 'worksheet', 'moodle', 'réviser', 'examen'])(
   'a search for “%s” finds the practice questions',
   (query) => {
