@@ -10,7 +10,7 @@ import { createFakeWorkers } from '../../worker/fakeWorkers.ts'
 import { listChanges } from '../changes.ts'
 import { latestSafeguardOf } from '../latestSafeguard.ts'
 import { openLink } from '../navigation/openLink.ts'
-import { lacksAnswer, suggestionOf } from '../suggestion.ts'
+import { hasTriedSuggestion, lacksAnswer, suggestionOf } from '../suggestion.ts'
 import { createTestSession } from '../testing/testSession.ts'
 import { runRewound } from '../texts.ts'
 
@@ -228,6 +228,15 @@ test('an edit that is not the suggested one lacks its answer, unless â€œShow meâ
     lacksAnswerAfter(() => session().setSeed(8)),
     'comparison',
   ).toBe(false)
+})
+
+test('the suggested fault counts as tried at any time and after its repair, unlike another fault', async () => {
+  const { session } = await start({ ...opening, tryThis: words })
+  session().addInterventions({ kind: 'crash', node: 'n3', at: 600_000 })
+  expect(hasTriedSuggestion(session())).toBe(false)
+  session().undo()
+  session().addInterventions(crashAt(700_000), { kind: 'restart', node: 'n2', at: 900_000 })
+  expect([hasTriedSuggestion(session()), lacksAnswer(session())]).toEqual([true, true])
 })
 
 test('the suggested setting goes back to its answer, even if the user has paused beyond it', async () => {

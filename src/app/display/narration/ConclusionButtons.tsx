@@ -9,7 +9,14 @@ import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useFlag } from '../../ui/state/useFlag.ts'
 import css from './Conclusion.module.css'
 import { useButtonSlot, useIsTurnOffered } from './conclusionPlaces.ts'
-import { offersYourTurn, showMe, startYourTurn, useIsAsking, useIsAskingAgain } from './handOver.ts'
+import {
+  offersYourTurn,
+  showMe,
+  startYourTurn,
+  useHasTriedSuggestion,
+  useIsAsking,
+  useLacksAnswer,
+} from './handOver.ts'
 import { narrationTexts } from './texts.ts'
 
 interface Props {
@@ -29,7 +36,8 @@ export function ConclusionButtons({ isEnd, hasQuestion, children, onLeave }: Pro
   const { replay, playOn } = usePlayback.getState()
   const situation = useSession(({ origin }) => origin?.situation)
   const awaitsAnswer = useIsAsking() && situation?.showMe !== undefined
-  const offersAnswer = useIsAskingAgain() && hasQuestion
+  const hasTried = useHasTriedSuggestion()
+  const offersAnswer = useLacksAnswer() && (hasQuestion || hasTried)
   const allowsTurn = useScreenHas('yourTurn')
   const hasTurn = useSession(offersYourTurn) && allowsTurn
   const handsOver = hasTurn && (isEnd ? situation !== undefined && !situation.yourTurn : !awaitsAnswer)
@@ -52,7 +60,7 @@ export function ConclusionButtons({ isEnd, hasQuestion, children, onLeave }: Pro
       {children}
       {awaitsAnswer && hasQuestion && button(texts.showMe, controls.primary, showMe)}
       {handsOver && button(texts.yourTurn, controls.primary, startYourTurn)}
-      {offersAnswer && button(texts.showMe, controls.button, showMe)}
+      {offersAnswer && button(hasTried ? texts.showAnswer : texts.showMe, controls.button, showMe)}
       {canPlayOn && button(texts.playOn, controls.button, playOn)}
       {!offersAnswer && button(texts.replay, controls.quiet, replay)}
     </div>

@@ -1,4 +1,5 @@
 // The ways on from a situation: its suggestion carried out, the healthy system that the user breaks, or a new start.
+import { useMemo } from 'react'
 import { healthyRunOf } from '../../../impact/faults.ts'
 import { yourTurnOf } from '../../../pattern-api/initialRuns.ts'
 import { showMeRun } from '../../../runs/scripts/showMeRun.ts'
@@ -9,7 +10,7 @@ import { usePlayback } from '../../../session/playback/playback.ts'
 import { presentationOfAnswer } from '../../../session/playback/presentation.ts'
 import type { SessionState } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
-import { lacksAnswer } from '../../../session/suggestion.ts'
+import { hasTriedSuggestion, lacksAnswer } from '../../../session/suggestion.ts'
 import type { Run } from '../../../sim/run.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
 import { revealStage } from '../../ui/state/panels.ts'
@@ -28,10 +29,23 @@ export function useIsAsking(): boolean {
   return useSession(({ origin }) => origin?.isEdited === false) && isPaused
 }
 
-/** True while an edited situation has ended without its answer, and so asks its question again. */
-export function useIsAskingAgain(): boolean {
+/** True while an edited situation has ended without its answer. */
+export function useLacksAnswer(): boolean {
   const hasEnded = usePlayback(({ concluded }) => concluded === 'end')
   return useSession((session) => hasEnded && lacksAnswer(session))
+}
+
+/** True if that ending asks its question again, because the user has tried something else. */
+export function useIsAskingAgain(): boolean {
+  const hasTried = useHasTriedSuggestion()
+  return useLacksAnswer() && !hasTried
+}
+
+export function useHasTriedSuggestion(): boolean {
+  const origin = useSession((session) => session.origin)
+  const run = useSession((session) => session.run)
+  const pattern = useSession((session) => session.pattern)
+  return useMemo(() => hasTriedSuggestion({ origin, run, pattern }), [origin, run, pattern])
 }
 
 export function startYourTurn(): void {

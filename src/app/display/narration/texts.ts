@@ -74,6 +74,7 @@ const en = {
 
   tryThis: 'Try this:',
   showMe: 'Show me',
+  showAnswer: 'Show the answer',
   yourTurn: 'Your turn',
   replay: 'Replay',
   playOn: 'Continue',
@@ -147,6 +148,7 @@ const fr: typeof en = {
 
   tryThis: 'À essayer :',
   showMe: 'Montrez-moi',
+  showAnswer: 'Voir la réponse',
   yourTurn: 'À vous de jouer',
   replay: 'Revoir',
   playOn: 'Continuer',

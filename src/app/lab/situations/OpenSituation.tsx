@@ -8,7 +8,7 @@ import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
 import { useIsQuestionInBand } from '../../display/narration/conclusionPlaces.ts'
-import { showMe, useIsAsking, useIsAskingAgain } from '../../display/narration/handOver.ts'
+import { showMe, useHasTriedSuggestion, useIsAsking, useIsAskingAgain } from '../../display/narration/handOver.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
 import { useHasCard } from '../../display/status/statusStore.ts'
 import controls from '../../ui/components/controls.module.css'
@@ -25,6 +25,7 @@ export function OpenSituation({ pattern }: { readonly pattern: Pattern }) {
   const isInBand = useIsQuestionInBand()
   const isAsking = useIsAsking()
   const isAskingAgain = useIsAskingAgain()
+  const hasTried = useHasTriedSuggestion()
   const suggestion = useSession((session) =>
     isAskingAgain ? session.origin?.situation.tryThis : suggestionOf(session),
   )
@@ -37,7 +38,7 @@ export function OpenSituation({ pattern }: { readonly pattern: Pattern }) {
       {isDescribed && <Paragraph says={(situation ?? pattern.card).summary} />}
       {suggestion && !isInBand && (
         <>
-          <h2>{texts.tryThis}</h2>
+          <h2>{hasTried ? texts.tried : texts.tryThis}</h2>
           <Paragraph says={suggestion} isEmphasised={isAsking || isAskingAgain} />
         </>
       )}

@@ -9,6 +9,7 @@ import { useSession } from '../../../session/store.ts'
 import { suggestionOf } from '../../../session/suggestion.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useSideNames } from '../../display/comparison/useSideNames.ts'
+import { useHasTriedSuggestion } from '../../display/narration/handOver.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
 import { useFinalAnswer } from '../../display/narration/whatIfOutcome.ts'
 import { StatusCard } from '../../display/status/StatusCard.tsx'
@@ -49,7 +50,8 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
   const hasCard = useHasCard()
   const violation = useViolation(pattern)
   const hasNote = useCardStep(violation !== undefined) !== null
-  const suggestion = useSession(suggestionOf)
+  const hasTried = useHasTriedSuggestion()
+  const suggestion = useSession((session) => (hasTried ? undefined : suggestionOf(session)))
   const hasYourTurn = useScreenHas('yourTurn')
   const isSideways = useSideways()
   const events = useWhatIfEvents(pattern)
