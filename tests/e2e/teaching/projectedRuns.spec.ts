@@ -151,7 +151,13 @@ test('a third crash stops Raft and the story’s script, is answered once, and c
   await labOf(page).seek(0.719)
   await choose(page, page.getByRole('button', { name: /^s1, / }), /^Crash/)
   await page.keyboard.press('End')
-  await expect(events).toHaveText([/The leader, s1, crashes/, /candidate/, /becomes the leader/, /commits it/])
+  await expect(events).toHaveText([
+    /s s1 crashes\.$/,
+    /The leader, s1, crashes/,
+    /candidate/,
+    /becomes the leader/,
+    /commits it/,
+  ])
   await expect(page.locator('body')).toHaveAttribute('data-jobs', 'xx')
 })
 
@@ -257,7 +263,7 @@ test.describe('on a 4:3 projector, in French', () => {
     const panel = page.getByRole('region', { name: labOf(page, 'fr').labels.walkthrough.whatIf })
     await startWhatIf(page, 'quorum-store?story=write-meets-read&step=stale-read', 'fr')
     await page.getByRole('button', { name: 'Paramètres' }).press('Enter')
-    await page.getByRole('textbox', { name: /^R\b/ }).fill('2')
+    await page.getByRole('textbox', { name: /quorum de lecture/ }).fill('2')
     await page.keyboard.press('Enter')
     await labOf(page, 'fr').seek('end')
     await expect(panel.getByText(/^R\s\+\sW\s>\sN/)).toBeInViewport({ ratio: 0.99 })
@@ -271,6 +277,23 @@ test.describe('on a 4:3 projector, in French', () => {
     await page.keyboard.press('w')
     await expect(page.getByText(/^Étape 4 sur/)).toBeVisible()
   })
+})
+
+test('a “what if?” lists the user’s crash, whatever caption falls at its instant', async ({ page }) => {
+  const panel = page.getByRole('region', { name: 'What if…?' })
+  await startWhatIf(page, 'async-messaging?story=when-is-an-order-taken&step=synchronous-call')
+  await choose(page, page.getByRole('button', { name: /^Database, / }), /^Slow/)
+  await panel.getByRole('button', { name: /^Next in the story: Crash/ }).press('Enter')
+  await panel.getByRole('button', { name: /^Next in the story: Restart/ }).press('Enter')
+  await page.keyboard.press('End')
+  await expect(page.locator('[data-conclusion]')).toBeVisible()
+  await expect(panel.getByRole('listitem').filter({ hasText: 'The database crashes' })).toHaveCount(1)
+})
+
+test('the ending of two runs names the one that it is about', async ({ page }) => {
+  await startWhatIf(page, 'async-messaging?story=when-is-an-order-taken&step=durable-queue')
+  await page.keyboard.press('End')
+  await expect(page.locator('[data-conclusion]')).toContainText(/^Durable queue: \w+ · .*No claim was violated/)
 })
 
 test('a “what if?” leaves out the story’s actions on a node that is down', async ({ page }) => {

@@ -22,6 +22,7 @@ import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
 import type { Frame } from '../../../view/frame.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
+import { useSideNames } from '../comparison/useSideNames.ts'
 import { useAtPlayhead } from '../playback/useFrame.ts'
 import { followStatus } from '../status/followStatus.ts'
 import { useCardCount } from '../status/statusStore.ts'
@@ -42,8 +43,7 @@ type ShownCaption = Omit<TimedCaption, 'index' | 'transitUs'>
 /** The least time for which the status takes a caption's place during playback, in wall-clock seconds. */
 const STATUS_MIN_S = 3
 
-/** `runName` is that of the open run, if another is drawn beside it. */
-export function Caption({ pattern, topology, runName }: Props & { readonly runName?: string }) {
+export function Caption({ pattern, topology }: Props) {
   const whatIf = useChangedStory()
   const outcome = useWhatIfAnswer(whatIf)
   // A “what if?” has its sentence however the playhead got to its end.
@@ -57,7 +57,7 @@ export function Caption({ pattern, topology, runName }: Props & { readonly runNa
       {/* A live region is only announced if it existed before its content. */}
       <div aria-live="polite">
         {concluded && outcome !== 'pending' && (
-          <Conclusion concluded={concluded} whatIf={outcome} runName={runName} onLeave={keepFocus} />
+          <Conclusion concluded={concluded} whatIf={outcome} onLeave={keepFocus} />
         )}
       </div>
       {!concluded && <CurrentCaption pattern={pattern} topology={topology} whatIf={outcome} />}
@@ -171,11 +171,13 @@ function useUncaptionedFault({ pattern, topology }: Props, captionUs: number): S
   return useAtPlayhead(({ t }) => (caption && captionUs < caption.t && caption.t <= t ? caption : undefined))
 }
 
-/** In a pair, says which of the two runs a caption is about. */
+/** In a comparison, says which of the two runs a caption is about. */
 function RunName() {
   const isPair = useSession(({ comparison }) => comparison?.pair !== undefined)
-  const title = useVariantTitle(openSide)
-  return isPair && <span className={css.runName}>{`${title} · `}</span>
+  const variant = useVariantTitle(openSide)
+  const { open } = useSideNames()
+  const name = isPair ? variant : open
+  return name && <span className={css.runName}>{`${name} · `}</span>
 }
 
 /** It is never cut off, and stays until the next caption. With a `claim`, it offers to explain the violation. */

@@ -15,6 +15,7 @@ import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { useFlag } from '../../ui/state/useFlag.ts'
+import { useSideNames } from '../comparison/useSideNames.ts'
 import { useAtPlayhead } from '../playback/useFrame.ts'
 import { useIsStatusTold } from '../status/statusStore.ts'
 import { statusTexts } from '../status/texts.ts'
@@ -30,13 +31,11 @@ interface Props {
   readonly concluded: Presentation | 'end'
   /** What a “what if?” has changed by its end. */
   readonly whatIf: WhatIfOutcome | null
-  /** Of two runs side by side, the one that `whatIf` is about. */
-  readonly runName: string | undefined
   /** Called when a button is pressed, which removes the conclusion. */
   onLeave(): void
 }
 
-export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
+export function Conclusion({ concluded, whatIf, onLeave }: Props) {
   const text = useText()
   const box = useRef<HTMLDivElement>(null)
   const conclusion = concluded === 'end' ? null : concluded.conclusion
@@ -53,10 +52,16 @@ export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
   })
   const claim = outcome?.claim ?? violation?.claim
   const tellsViolation = outcome ? outcome.claim !== undefined : conclusion === null
-  const change = outcome && `${runName ? `${runName} · ` : ''}${keepUnitsWithNumbers(text(outcome.says))}`
+  // Of two runs side by side, an ending is about the open one.
+  const runName = useSideNames().open
   // Without a violation, an ending's sentence adds little to the card.
   const standsAlone = isCrowded && !violation
-  const ending = change ?? <Ending violation={violation} />
+  const ending = (
+    <>
+      {runName && <span>{`${runName} · `}</span>}
+      {outcome ? <span>{keepUnitsWithNumbers(text(outcome.says))}</span> : <Ending violation={violation} />}
+    </>
+  )
   return (
     <div ref={box} className={css.conclusion} data-conclusion>
       {question && isAnswer && (

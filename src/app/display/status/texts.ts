@@ -2,7 +2,7 @@
 import type { Level } from '../../../pattern-api/status.ts'
 
 /** A fault is told in a sentence, but an action has only a label. */
-const withoutFullStop = (line: string) => line.replace(/\.$/, '')
+export const withoutFullStop = (line: string) => line.replace(/\.$/, '')
 
 const en = {
   title: 'Status',

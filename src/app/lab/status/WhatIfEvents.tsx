@@ -16,7 +16,7 @@ import { formatCaption } from '../../display/narration/formatCaption.ts'
 import { useWording } from '../../display/narration/useWording.ts'
 import { useChangedStory, useWhatIfAnswer } from '../../display/narration/whatIfOutcome.ts'
 import { useAtPlayhead } from '../../display/playback/useFrame.ts'
-import { statusTexts } from '../../display/status/texts.ts'
+import { statusTexts, withoutFullStop } from '../../display/status/texts.ts'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { describeAction } from '../situations/describeAction.ts'
 import css from './WhatIfEvents.module.css'
@@ -74,13 +74,16 @@ export function useWhatIfEvents(pattern: Pattern): Event[] {
     )
   }
 
-  // A caption replaces the words of the line at its instant, but cannot stand for several lines.
-  const captions = ((answer !== 'pending' && answer?.consequences) || [])
-    .filter(({ t }) => own.filter((line) => line.t === t).length <= 1)
-    .map(({ t, says }) => ({ t, text: formatCaption(says, lang) }))
+  const captions = ((answer !== 'pending' && answer?.consequences) || []).map(({ t, says }) => ({
+    t,
+    text: formatCaption(says, lang),
+  }))
+  // A caption at a line's instant may be about something else, so it only replaces a line whose words it begins with.
   const lines = own
-    .filter(({ t }) => !captions.some((caption) => caption.t === t))
     .map((line) => ({ t: line.t, text: describe(line) }))
+    .filter(
+      ({ t, text }) => !captions.some((caption) => caption.t === t && caption.text.startsWith(withoutFullStop(text))),
+    )
   const story = later.map((line) => ({ t: line.t, text: texts.storyLine(describe(line)) }))
   const events = [...story, ...lines, ...captions].sort((a, b) => a.t - b.t)
   const reachedCount = useAtPlayhead((frame) => events.filter(({ t }) => t <= Math.ceil(frame.t)).length)

@@ -5,7 +5,6 @@ import { type Challenge, findChallenge } from '../../../pattern-api/challenge.ts
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
-import { useSideNames } from '../../display/comparison/useSideNames.ts'
 import { Caption } from '../../display/narration/Caption.tsx'
 import { StatusWatch } from '../../lab/status/StatusWatch.tsx'
 import { LazyWhyPanel } from '../../lab/why/LazyWhyPanel.tsx'
@@ -50,7 +49,6 @@ function RunSlide({ pattern, run, attempt }: SlideProps & { readonly attempt?: A
   const topology = useSession((session) => session.topology)
   const whatIf = useWhatIf()
   const hasTwoRuns = useSession(({ comparison }) => Boolean(whatIf ? comparison : comparison?.pair))
-  const runName = useSideNames().open
   const isExplaining = useSession(({ why }) => why !== null)
   const position = useRunPosition(whatIf ? null : run)
   const review = attempt?.isRevealed ? attempt.review : null
@@ -72,7 +70,7 @@ function RunSlide({ pattern, run, attempt }: SlideProps & { readonly attempt?: A
   )
   const caption = (
     <ShrinkToFit className={css.runCaption}>
-      {topology && <Caption pattern={pattern} topology={topology} runName={runName} />}
+      {topology && <Caption pattern={pattern} topology={topology} />}
     </ShrinkToFit>
   )
   const marks = <ProjectedMarks pattern={pattern} run={run} />
