@@ -120,6 +120,30 @@ test.each([
   expect(violations[0]?.steps.at(-1)?.says.en).toContain(says)
 })
 
+test('behind a shared cache, the status speaks only of the reads that need the database that is down', async () => {
+  const names = ['books', 'films']
+  const design = {
+    faultlineDesign: 1,
+    components: [
+      { id: 'cache', kind: 'cache' },
+      ...names.flatMap((name) => [
+        { id: `${name}-users`, kind: 'client', rate: 5, routes: { read: 1 } },
+        { id: name, kind: 'service', routes: { read: [{ call: `${name}-db`, cache: 'cache' }] } },
+        { id: `${name}-db`, kind: 'database' },
+      ]),
+    ],
+    connections: names.flatMap((name) => [
+      { from: `${name}-users`, to: name, timeoutMs: 1000 },
+      { from: name, to: 'cache', timeoutMs: 100 },
+      { from: name, to: `${name}-db`, timeoutMs: 500 },
+    ]),
+  }
+  const { run, pattern } = await readInput({ design, interventions: ['crash books-db at 5s'], until: '8s' })
+  expect(createObserver(run, pattern)(run, run.until).history.statusAt(run.until)?.says.en).toMatch(
+    /^books-db is down\..* Reads that need that database succeed only from the cache\./,
+  )
+})
+
 const CUT = 'cut api--db from 5s to 7s'
 const STUCK = /^stopped: A breaker of api waits for a lost trial call that has no timeout\. The last 20 requests failed/
 

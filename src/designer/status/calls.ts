@@ -71,8 +71,8 @@ function perform(walk: Walk, caller: Caller, subject: Subject): Trouble | undefi
 }
 
 /** Whether anything succeeds depends on what the cache holds, and for how long. */
-function behindCache(trouble: Trouble | undefined): Trouble | undefined {
-  return trouble?.harm === 'all' ? { ...trouble, harm: 'some', rule: RULES.onlyCached, isUnsure: true } : trouble
+function behindCache(trouble: Trouble | undefined, rule = RULES.onlyCached): Trouble | undefined {
+  return trouble?.harm === 'all' ? { ...trouble, harm: 'some', rule, isUnsure: true } : trouble
 }
 
 function runSteps(walk: Walk, caller: Caller, steps: readonly Step[], subject: Subject): Trouble | undefined {
@@ -91,9 +91,11 @@ function runCall(walk: Walk, caller: Caller, step: CallStep, { route, write }: S
   const direct = call(walk, caller, step.call, subject)
   if (step.cache === undefined || subject.write) return direct
   const lookup = call(walk, caller, step.cache, subject)
-  if (!isFailing(lookup)) return behindCache(direct)
+  const isDatabase = findComponent(walk.design, step.call)?.kind === 'database'
+  const cached = behindCache(direct, isDatabase ? RULES.onlyCachedData : RULES.onlyCached)
+  if (!isFailing(lookup)) return cached
   const detour: Trouble = { harm: 'detour', cause: lookup.cause, rule: RULES.cacheMiss }
-  return worstTrouble([detour, lookup.harm === 'all' ? direct : behindCache(direct)])
+  return worstTrouble([detour, lookup.harm === 'all' ? direct : cached])
 }
 
 function call(walk: Walk, caller: Caller, id: string | undefined, subject: Subject): Trouble | undefined {

@@ -2,7 +2,14 @@
 
 export const RULES = {
   optional: { en: 'That step is optional.', fr: 'Cette étape est facultative.' },
-  onlyCached: { en: 'Only cached reads can succeed.', fr: 'Seules les lectures en cache peuvent aboutir.' },
+  onlyCachedData: {
+    en: 'Reads that need that database succeed only from the cache.',
+    fr: 'Les lectures qui dépendent de cette base n’aboutissent que depuis le cache.',
+  },
+  onlyCached: {
+    en: 'The affected reads succeed only from the cache.',
+    fr: 'Les lectures touchées n’aboutissent que depuis le cache.',
+  },
   cacheMiss: {
     en: 'A failed lookup counts as a cache miss.',
     fr: 'Une lecture ratée compte comme un défaut de cache.',
