@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createCanvas } from '@napi-rs/canvas'
-import { PNG } from 'pngjs'
+import { readPng } from './readPng.ts'
 import { expect, test } from 'vitest'
 import { requireMediaPrograms } from '../tests/tools/mediaPrograms.ts'
 import { assembleVideo, saveFrame, startEncoder, VIDEO_FORMATS } from './ffmpeg.ts'
@@ -41,7 +41,7 @@ test('both videos hold each still frame, with its colours and chapters', { tags:
     )
     for (const [index, colour] of COLOURS.entries()) {
       saveFrame(video, index + 1 - 1 / DEFAULT_FPS, `${paths.to}.png`)
-      const { data } = PNG.sync.read(readFileSync(`${paths.to}.png`))
+      const { data } = readPng(readFileSync(`${paths.to}.png`))
       // To within 5 of 255, which the wrong colour matrix would exceed.
       expect([...data.subarray(0, 3)]).toEqual(colour.map((value) => expect.closeTo(value, -1)))
     }

@@ -1,7 +1,7 @@
 // Records the docs' pictures: an animation of a user's faults being answered and of an explanation, a page of a lesson, the lab and the guides' screens.
 // The page's clock is stepped from frame to frame, so the animation does not depend on the machine's speed.
 import type { Browser, Page } from '@playwright/test'
-import { PNG } from 'pngjs'
+import { readPng } from './readPng.ts'
 import { createGifWriter } from '../src/app/lab/exports/clip/gifWriter.ts'
 import { whyTexts } from '../src/app/lab/why/texts.ts'
 import { markingTexts } from '../src/app/teach/marking/texts.ts'
@@ -106,7 +106,7 @@ export async function recordDemo(browser: Browser, baseUrl: string, shots = SHOT
     await page.close()
   }
   const gif = createGifWriter()
-  for (const { png, durationMs } of frames) gif.add(PNG.sync.read(png), durationMs)
+  for (const { png, durationMs } of frames) gif.add(readPng(png), durationMs)
   return gif.finish()
 }
 

@@ -1,6 +1,6 @@
 // Reads the pages as a crawler does: their text, without running a script.
 import { readFileSync } from 'node:fs'
-import { PNG } from 'pngjs'
+import { decode } from 'fast-png'
 import { expect, test } from 'vitest'
 import { LESSON_IDS } from '../../src/app/learn/lesson/lessonList.ts'
 import { LAB_IDS } from '../../src/runs/links/previewPage.ts'
@@ -42,6 +42,6 @@ test('every lesson, lab and story has a title, a description and a picture in bo
 
   const lab = pages.get('share/fr/lab/circuit-breaker.html') ?? ''
   expect(tagOf(lab, 'title')).toMatch(/^Labo\s: .*disjoncteur/)
-  const { width, height } = PNG.sync.read(Buffer.from(await toCoverPng(`${covers.get('share/fr/home.png')}`)))
+  const { width, height } = decode(await toCoverPng(`${covers.get('share/fr/home.png')}`))
   expect([width, height]).toEqual([Number(tagOf(lab, 'image:width')), Number(tagOf(lab, 'image:height'))])
 })

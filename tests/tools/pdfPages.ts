@@ -3,13 +3,13 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { PNG } from 'pngjs'
+import { type Pixels, readPng } from '../../record/readPng.ts'
 import { installFromDebian, runQuietly } from './debian.ts'
 
 const isPresent = () => runQuietly('pdftoppm', ['-v'], 60)
 
 /** Throws if Poppler is missing and cannot be installed. */
-export function drawPdfPages(pdf: Buffer, pixelsPerInch: number): PNG[] {
+export function drawPdfPages(pdf: Buffer, pixelsPerInch: number): Pixels[] {
   if (!isPresent() && !(installFromDebian('poppler-utils') && isPresent()))
     throw new Error(
       'The tests of printouts need Poppler. Install it with `sudo apt-get install poppler-utils` or `brew install poppler`.',
@@ -19,7 +19,7 @@ export function drawPdfPages(pdf: Buffer, pixelsPerInch: number): PNG[] {
     execFileSync('pdftoppm', ['-q', '-png', '-r', String(pixelsPerInch), '-', join(folder, 'page')], { input: pdf })
     return readdirSync(folder)
       .sort()
-      .map((name) => PNG.sync.read(readFileSync(join(folder, name))))
+      .map((name) => readPng(readFileSync(join(folder, name))))
   } finally {
     rmSync(folder, { recursive: true })
   }

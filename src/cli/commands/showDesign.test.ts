@@ -1,6 +1,6 @@
 // Shows a design to others: its image and its Markdown report, with names that try not to stay text.
 import { marked } from 'marked'
-import { PNG } from 'pngjs'
+import { decode } from 'fast-png'
 import { describe, expect, test } from 'vitest'
 import { readLink } from '../../runs/links/link.ts'
 import { printIntervention } from '../../sim/interventions/syntax/print.ts'
@@ -61,13 +61,13 @@ describe('draw', () => {
           return null
         },
       })
-      return PNG.sync.read(Buffer.concat(chunks))
+      return decode(Buffer.concat(chunks))
     }
     const [first, second] = [await drawPng('<b>é'), await drawPng('<b>è')]
     const { out } = await runCommand('draw a.json', { 'a.json': designOf('<b>é') })
     expect(out).toContain(`viewBox="0 0 ${first.width / 2} ${first.height / 2}"`)
     expect([...first.data.subarray(-4)]).toEqual([0xfb, 0xfa, 0xf7, 0xff])
-    expect(first.data.equals(second.data)).toBe(false)
+    expect(Buffer.from(first.data).equals(Buffer.from(second.data))).toBe(false)
   })
 
   test.each([

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
-import { PNG } from 'pngjs'
+import { decode } from 'fast-png'
 import { dropFile } from '../support/dropFile.ts'
 import { expect, test } from '../support/fixtures.ts'
 
@@ -43,7 +43,7 @@ test('the page saves the same image and the same report as the command line', as
   const svg = String(await download(page.getByRole('menuitem', { name: 'SVG' })))
   expect(svg).toBe(runCommand(design, 'draw', '-'))
   await button(page, 'Export').click()
-  const { width, height } = PNG.sync.read(await download(page.getByRole('menuitem', { name: 'PNG' })))
+  const { width, height } = decode(await download(page.getByRole('menuitem', { name: 'PNG' })))
   expect(svg).toContain(`viewBox="0 0 ${width / 2} ${height / 2}"`)
 
   await showTab(page, 'Weak points')

@@ -1,7 +1,7 @@
 // Exports a run in each supported format.
 import { readFile } from 'node:fs/promises'
 import type { Download, Locator, Page } from '@playwright/test'
-import { PNG } from 'pngjs'
+import { readPng } from '../../../record/readPng.ts'
 import { SHIVIZ_PARSER } from '../../../src/app/lab/exports/formats/shiviz.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
@@ -168,7 +168,7 @@ test('an exported space-time diagram has its whole legend, and dims nothing @exh
   })
   const svg = await readText(await exportFromPalette(page, 'svg'))
   expect(await page.evaluate('written.join(" ")')).toMatch(/^[^…]+$/)
-  const { data, width, height } = PNG.sync.read(Buffer.from(/png;base64,([^"]+)/.exec(svg)?.[1] ?? '', 'base64'))
+  const { data, width, height } = readPng(Buffer.from(/png;base64,([^"]+)/.exec(svg)?.[1] ?? '', 'base64'))
   // The bitmap has two pixels per px, and is taller than the diagram by the legend's other rows. The file shows them.
   expect(height / 2).toBeGreaterThan(((await lab.diagram.boundingBox())?.height ?? height) + 10)
   expect(Number(/<clipPath id="stage-0"><rect[^>]* height="(\d+)/.exec(svg)?.[1])).toBeCloseTo(height / 2, -0.5)

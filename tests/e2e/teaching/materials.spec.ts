@@ -1,6 +1,7 @@
 // Exporting a story as slides, and a teacher's plan as Moodle questions.
 import { readFileSync } from 'node:fs'
-import { PNG } from 'pngjs'
+import { decode } from 'fast-png'
+import { type Pixels, readPng } from '../../../record/readPng.ts'
 import { decodeQR } from 'qr/decode.js'
 import { shareTexts } from '../../../src/app/lab/share/texts.ts'
 import { plans } from '../../../src/app/learn/course/plans.ts'
@@ -39,10 +40,10 @@ test('a story prints as one light landscape page per slide, and a QR code opens 
 
   const comparison = slides.filter({ hasText: /Step 5 of/ })
   await expect(comparison.getByRole('figure')).toHaveCount(2)
-  const picture = PNG.sync.read(await comparison.getByRole('figure').first().getByRole('img').screenshot())
+  const picture = readPng(await comparison.getByRole('figure').first().getByRole('img').screenshot())
   const middleOfLeftEdge = 4 * (picture.width * Math.floor(picture.height / 2) + 1)
   expect([...picture.data.subarray(middleOfLeftEdge, middleOfLeftEdge + 3)]).toEqual([255, 255, 255])
-  const link = decodeQR(PNG.sync.read(await comparison.getByRole('img', { name: shareTexts.en.qr.name }).screenshot()))
+  const link = decodeQR(readPng(await comparison.getByRole('img', { name: shareTexts.en.qr.name }).screenshot()))
   await expect(comparison.getByRole('link')).toHaveAttribute('href', link)
 
   await page.emulateMedia({ media: 'screen' })
@@ -53,7 +54,7 @@ test('a story prints as one light landscape page per slide, and a QR code opens 
 })
 
 /** The mean brightness of each square of 16 pixels of a slide, in which antialiasing does not count. */
-function measureSquares({ data, width }: PNG): number[] {
+function measureSquares({ data, width }: Pixels): number[] {
   const means = Array<number>(80 * 45).fill(0)
   for (let y = 0; y < 720; y++)
     for (let x = 0; x < 1280; x++) {
@@ -77,7 +78,7 @@ test('each page of the slides’ PDF looks like its preview', async ({ page }) =
   for (const [index, slide] of slides.entries()) {
     // Each slide in turn covers the window.
     await slide.evaluate((element) => element.setAttribute('style', 'position: fixed; inset: 0; z-index: 1'))
-    const shown = measureSquares(PNG.sync.read(await page.screenshot()))
+    const shown = measureSquares(readPng(await page.screenshot()))
     // Poppler draws text and QR codes a little differently.
     const differing = shown.filter((mean, square) => Math.abs(mean - (printed[index]?.[square] ?? 0)) > 40)
     expect.soft(differing.length, `slide ${index + 1}`).toBeLessThanOrEqual(15)
@@ -128,9 +129,9 @@ test('a teacher’s plan is saved as well-formed Moodle XML with its pictures, i
   const [firstFeedback] = await read('question[type="multichoice"] > generalfeedback > text')
   expect(firstFeedback).toMatch(/<img src="@@PLUGINFILE@@\/figure-1\.png" alt="[^"]/)
   const [file = ''] = await read('generalfeedback > file[name="figure-1.png"]')
-  const { data, palette } = PNG.sync.read(Buffer.from(file, 'base64'))
-  expect(palette).toBeTruthy()
-  expect(data.some((channel) => channel < 100)).toBe(true)
+  const figure = Buffer.from(file, 'base64')
+  expect(decode(figure).palette).toBeDefined()
+  expect(readPng(figure).data.some((channel) => channel < 100)).toBe(true)
 })
 
 test('a long plan’s quiz also comes in files that a default Moodle site accepts @exhaustive', async ({ page }) => {

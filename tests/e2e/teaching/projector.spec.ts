@@ -2,7 +2,7 @@
 
 import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
-import { PNG } from 'pngjs'
+import { readPng } from '../../../record/readPng.ts'
 import { decodeQR } from 'qr/decode.js'
 import { statusTexts } from '../../../src/app/display/status/texts.ts'
 import { shareTexts } from '../../../src/app/lab/share/texts.ts'
@@ -315,7 +315,7 @@ test('a plan is projected from its cover, and its challenges and tasks give the 
   const content = { title: untranslated('Week 1'), parts: [challenge, firstTask, outage] }
   const { hash } = await writePlanLink({ ...content, notes: untranslated('The answer is 3.') })
   const scan = async () =>
-    decodeQR(PNG.sync.read(await page.getByRole('img', { name: shareTexts.en.qr.name }).screenshot()))
+    decodeQR(readPng(await page.getByRole('img', { name: shareTexts.en.qr.name }).screenshot()))
   await page.setViewportSize({ width: 1920, height: 1080 })
   await page.goto(`./${hash}`)
   await unfoldForTeachers(page)

@@ -1,18 +1,16 @@
-import { PNG } from 'pngjs'
+import { convertIndexedToRgb, decode } from 'fast-png'
 import { expect, test } from 'vitest'
 import { encodePalettePng } from './palettePng.ts'
 
-const INDEXED_COLOUR = 3
-
 type Rgb = readonly [number, number, number]
 
-/** Encodes the image, and returns its pixels before and after. pngjs verifies the checksums. */
+/** Encodes the image, and returns its pixels before and after, with three bytes each. */
 function roundTrip(width: number, height: number, colourAt: (x: number, y: number) => Rgb) {
-  const pixels = Array.from({ length: width * height }, (_, n) => [...colourAt(n % width, Math.floor(n / width)), 255])
-  const data = Uint8ClampedArray.from(pixels.flat())
-  const decoded = PNG.sync.read(Buffer.from(encodePalettePng({ width, height, data })))
-  expect(decoded).toMatchObject({ width, height, colorType: INDEXED_COLOUR })
-  return { before: [...data], after: [...decoded.data] }
+  const pixels = Array.from({ length: width * height }, (_, n) => colourAt(n % width, Math.floor(n / width)))
+  const data = Uint8ClampedArray.from(pixels.flatMap((colour) => [...colour, 255]))
+  const decoded = decode(encodePalettePng({ width, height, data }), { checkCrc: true })
+  expect(decoded).toMatchObject({ width, height, channels: 1 })
+  return { before: pixels.flat(), after: [...convertIndexedToRgb(decoded)] }
 }
 
 test('an image with few colours is unchanged', () => {
@@ -29,7 +27,7 @@ test('among many shades, similar fills stay exact and a small mark keeps its col
     return x === 0 ? [200, 30, 30] : [x, x, x]
   })
 
-  const fillsAndMark = 4 * (40 * width + 1)
+  const fillsAndMark = 3 * (40 * width + 1)
   expect(after.slice(0, fillsAndMark)).toEqual(before.slice(0, fillsAndMark))
   expect(after.filter((value, index) => Math.abs(value - (before[index] ?? 0)) > 8)).toEqual([])
 })
