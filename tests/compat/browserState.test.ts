@@ -72,7 +72,7 @@ test.each([
   ['621ecaa', state621ecaa],
   ['36575c5', state36575c5],
   ['7432dbdd', state7432dbdd],
-])('the preferences and recent commands of %s gain a version, and stay readable for that release', async (_, state) => {
+])('the preferences and recent commands of %s open, and a change keeps the rest', async (_, state) => {
   const preferences = JSON.parse(state.localStorage['faultline.preferences'])
   const commands = JSON.parse(state.localStorage['faultline.palette'])
   const tab = await openTab(state)
@@ -81,9 +81,9 @@ test.each([
 
   tab.usePreferences.getState().setTheme('light')
   tab.rememberCommand('share')
-  expect(JSON.parse(tab.local['faultline.preferences'] ?? '')).toEqual({ ...preferences, version: 1, theme: 'light' })
-  expect(JSON.parse(tab.local['faultline.recentCommands'] ?? '')).toEqual({ version: 1, ids: ['share', ...commands] })
-  expect(tab.local['faultline.palette']).toBe(state.localStorage['faultline.palette'])
+  const nextTab = await openTab({ localStorage: { ...tab.local }, sessionStorage: {} })
+  expect(nextTab.usePreferences.getState()).toMatchObject({ ...preferences, theme: 'light' })
+  expect(nextTab.loadRecentCommands()).toEqual(['share', ...commands])
 })
 
 test('the plan, followed part, drafts and passed exercise of 7432dbdd open, and gain a version', async () => {

@@ -5,7 +5,7 @@ import { parseFields, versionedFormat } from '../../../session/persistence/versi
 
 const MAX_RECENT = 6
 
-/** Before 1.0.0, this key held a bare array. A tab of such a release would overwrite any other format, so it is only read. */
+/** Releases before 1.0.0 stored a bare array under this key. */
 const FORMER_KEY = 'faultline.palette'
 
 const recent = createStoredValue(
