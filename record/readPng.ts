@@ -15,6 +15,7 @@ export function readPng(file: Uint8Array): Pixels {
   const channels = colours.length / (width * height)
   const data = new Uint8Array(4 * width * height).fill(255)
   for (let pixel = 0; pixel < width * height; pixel++)
-    for (let channel = 0; channel < channels; channel++) data[4 * pixel + channel] = colours[channels * pixel + channel] ?? 0
+    for (let channel = 0; channel < channels; channel++)
+      data[4 * pixel + channel] = colours[channels * pixel + channel] ?? 0
   return { width, height, data }
 }

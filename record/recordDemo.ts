@@ -1,12 +1,12 @@
 // Records the docs' pictures: an animation of a user's faults being answered and of an explanation, a page of a lesson, the lab and the guides' screens.
 // The page's clock is stepped from frame to frame, so the animation does not depend on the machine's speed.
 import type { Browser, Page } from '@playwright/test'
-import { readPng } from './readPng.ts'
 import { createGifWriter } from '../src/app/lab/exports/clip/gifWriter.ts'
 import { whyTexts } from '../src/app/lab/why/texts.ts'
 import { markingTexts } from '../src/app/teach/marking/texts.ts'
 import { en } from '../src/app/ui/i18n/allTexts.ts'
 import type { Language, LocalizedText } from '../src/text/localizedText.ts'
+import { readPng } from './readPng.ts'
 
 /** Five of the browser's frames. */
 const FRAME_MS = 80

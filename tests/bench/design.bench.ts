@@ -1,11 +1,11 @@
 // Measures the CPU time that a five-tier design takes, relative to a hand-written event loop for the same system. The
 // contenders take turns in one process; compare the ratios rather than the absolute times. `--against FOLDER` adds the
 // kernel of another checkout.
-import { join, resolve } from 'node:path'
-import { importBuilt } from '../tools/importBuilt.ts'
+import * as current from './design/contenders.ts'
+import { importFrom } from './importFrom.ts'
 import type { BenchResult, Options } from './run.ts'
 
-type Contenders = typeof import('./design/contenders.ts')
+type Contenders = typeof current
 
 const UNTIL_MS = 30_000
 const WARM_UP_ROUNDS = 2
@@ -13,11 +13,8 @@ const ROUNDS = 5
 const GROWTH_UNTIL_MS = [20_000, 40_000, 80_000, 160_000]
 
 export async function measure({ against }: Options): Promise<readonly BenchResult[]> {
-  const built = await importBuilt<Contenders>(join(import.meta.dirname, 'design/contenders.ts'))
-  const other = against
-    ? await importBuilt<Contenders>(resolve(against, 'tests/bench/design/contenders.ts'))
-    : undefined
-  return [await measureSpeed(built, other), await measureGrowth(built)]
+  const other = against ? await importFrom<Contenders>(against, 'tests/bench/design/contenders.ts') : undefined
+  return [await measureSpeed(other), await measureGrowth(current)]
 }
 
 async function timed<Result>(execute: () => Result | Promise<Result>): Promise<{ result: Result; us: number }> {
@@ -28,12 +25,12 @@ async function timed<Result>(execute: () => Result | Promise<Result>): Promise<{
   return { result, us: user + system }
 }
 
-async function measureSpeed(built: Contenders, other?: Contenders): Promise<BenchResult> {
+async function measureSpeed(other?: Contenders): Promise<BenchResult> {
   const contenders = Object.entries<() => { requests: number; events?: number } | Promise<{ requests: number }>>({
-    'hand-written loop': () => ({ requests: built.simulateMinimalSystem(UNTIL_MS) }),
-    kernel: () => built.simulateInKernel(built.SCENARIOS['five tiers'], UNTIL_MS),
+    'hand-written loop': () => ({ requests: current.simulateMinimalSystem(UNTIL_MS) }),
+    kernel: () => current.simulateInKernel(current.SCENARIOS['five tiers'], UNTIL_MS),
     ...(other && { 'the other kernel': () => other.simulateInKernel(other.SCENARIOS['five tiers'], UNTIL_MS) }),
-    'the library’s simulate': () => built.simulateInLibrary(UNTIL_MS),
+    'the library’s simulate': () => current.simulateInLibrary(UNTIL_MS),
   }).map(([name, execute]) => ({ name, execute, usPerRequest: [] as number[], eventsPerRequest: 0 }))
   for (let lap = -WARM_UP_ROUNDS; lap < ROUNDS; lap++) {
     for (const contender of contenders) {

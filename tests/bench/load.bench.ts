@@ -2,12 +2,10 @@
 // report, between a variant's default run and the same run with 100 and 1,000 times the traffic. The table shows each
 // pattern's worst variant.
 
-import { join } from 'node:path'
-import { importBuilt } from '../tools/importBuilt.ts'
+import { measureRows } from './load/rows.ts'
 import type { BenchResult, Options } from './run.ts'
 
 export async function measure({ pattern }: Options): Promise<BenchResult> {
-  const { measureRows } = await importBuilt<typeof import('./load/rows.ts')>(join(import.meta.dirname, 'load/rows.ts'))
   return {
     name: 'Cost per trace event under load (target: a ratio of at most 2)',
     table: await measureRows(pattern),

@@ -1,8 +1,7 @@
 // Simulates three patterns for an hour and records their traces as the worker and the page do. Measures heap growth
 // after the first million events, and the time to seek far back. Set BENCH_MINUTES to change the duration.
-import { join } from 'node:path'
 import type { Settings } from '../../src/sim/run.ts'
-import { importBuilt } from '../tools/importBuilt.ts'
+import { measureLongRun } from './longRun/measure.ts'
 import type { BenchResult } from './run.ts'
 
 const UNTIL_US = Number(process.env.BENCH_MINUTES ?? 60) * 60_000_000
@@ -15,9 +14,6 @@ const scenarios: readonly { readonly id: string; readonly parameters: Settings }
 ]
 
 export async function measure(): Promise<BenchResult> {
-  const { measureLongRun } = await importBuilt<typeof import('./longRun/measure.ts')>(
-    join(import.meta.dirname, 'longRun/measure.ts'),
-  )
   const table: object[] = []
   for (const { id, parameters } of scenarios) table.push(await measureLongRun(id, parameters, UNTIL_US))
   return { name: `A run of ${UNTIL_US / 60_000_000} minutes`, table }

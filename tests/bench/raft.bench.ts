@@ -1,8 +1,8 @@
 // Compares the CPU time needed to simulate five Raft nodes with that of a minimal hand-written simulator.
 // `npm run bench raft -- --raftscope FOLDER` adds RaftScope's model, and `--against FOLDER` another checkout. The
 // contenders take turns in one process; compare the ratios rather than the absolute times.
-import { join, resolve } from 'node:path'
-import { importBuilt } from '../tools/importBuilt.ts'
+import { importFrom } from './importFrom.ts'
+import { simulate, simulateMinimalRaft } from './raft/contenders.ts'
 import { loadRaftScope } from './raft/raftScope.ts'
 import type { BenchResult, Options } from './run.ts'
 
@@ -16,10 +16,7 @@ const WARM_UPS = 20
 type Contender = readonly [name: string, execute: () => number | null]
 
 export async function measure({ raftscope, against }: Options): Promise<BenchResult> {
-  const { simulateMinimalRaft, simulate } = await importBuilt<Contenders>(
-    join(import.meta.dirname, 'raft/contenders.ts'),
-  )
-  const other = against ? await importBuilt<Contenders>(resolve(against, 'tests/bench/raft/contenders.ts')) : undefined
+  const other = against ? await importFrom<Contenders>(against, 'tests/bench/raft/contenders.ts') : undefined
   const table = [0, 10].flatMap((rate) => {
     // Warm up with short runs, because V8 keeps recompiling the kernel until its setup code has also run many times.
     // The minimal simulator gains nothing from short runs.

@@ -1,13 +1,12 @@
 // Measures the CPU time of the library's `simulate` and of `check` for every pattern, relative to a hand-written Raft.
-// `--against FOLDER` adds the `simulate` of another checkout, whose lib/ must be built. See docs/measurements.md.
-import { join, resolve } from 'node:path'
-import { pathToFileURL } from 'node:url'
+// `--against FOLDER` adds the `simulate` of another checkout. See docs/measurements.md.
 import type { Settings } from '../../src/sim/run.ts'
-import { importBuilt } from '../tools/importBuilt.ts'
+import { importFrom } from './importFrom.ts'
 import { inTurn } from './inTurn.ts'
 import type { BenchResult, Options } from './run.ts'
+import * as current from './simulate/publicPaths.ts'
 
-type Contenders = typeof import('./simulate/publicPaths.ts')
+type Contenders = typeof current
 type Library = Pick<Contenders, 'patterns' | 'simulate'>
 
 const WARM_UP_ROUNDS = 5
@@ -21,8 +20,7 @@ const RAFT_REQUEST_RATE = 10
 const CHECK_RUNS_PER_CLAIM = 5
 
 export async function measure({ pattern: only, against }: Options): Promise<BenchResult> {
-  const current = await importBuilt<Contenders>(join(import.meta.dirname, 'simulate/publicPaths.ts'))
-  const other: Library | undefined = against && (await import(pathToFileURL(resolve(against, 'lib/index.js')).href))
+  const other = against ? await importFrom<Library>(against, 'src/api/index.ts') : undefined
   const ids = only ?? current.patterns.map(({ id }) => id)
   const samples = ids.map((id) => ({ id, current: [] as number[], other: [] as number[] }))
   const raftSamples: number[] = []

@@ -1,18 +1,15 @@
 // `npm run soak` runs every pattern, or the named ones, for an hour of virtual time under random faults. Without
 // `--variant` or `--all-variants`, the seed selects the variant: seeds 1, 2, 3… cycle through them.
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { unknownPattern } from '../../src/patterns/loadPattern.ts'
+import { loadPattern, unknownPattern } from '../../src/patterns/loadPattern.ts'
 import { registry } from '../../src/patterns/registry.ts'
 import { writeRunFile } from '../../src/runs/files/runFile.ts'
-import { importBuilt } from '../tools/importBuilt.ts'
-import type { SoakResult } from './soak.ts'
+import { type SoakResult, soak } from './soak.ts'
 
 const OUTPUT_DIR = '.cache/soak'
 
 const { ids, variant: requestedVariant, allVariants, seed, minutes } = readArguments()
-const { loadPattern, soak } = await importBuilt<typeof import('./soak.ts')>(join(import.meta.dirname, 'soak.ts'))
 const patterns = await Promise.all(
   ids.map(async (id) => (await loadPattern(id)) ?? exitWithError(unknownPattern(id).en)),
 )

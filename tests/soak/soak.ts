@@ -9,8 +9,6 @@ import { US_PER_S } from '../../src/sim/time.ts'
 import { type Costs, createMeter, findExceededLimits, isTooSlow } from './costs.ts'
 import { buildSchedule } from './schedule.ts'
 
-export { loadPattern } from '../../src/patterns/loadPattern.ts'
-
 /**
  * The interval between cost measurements, in virtual minutes. It is long because each measurement needs a full garbage
  * collection.

@@ -2,13 +2,11 @@
 // keeps busy by running all of its tests concurrently.
 import { availableParallelism } from 'node:os'
 import { afterAll, describe, expect, test } from 'vitest'
+import { createGraderPool } from '../../src/cli/threads/graders.ts'
 import { exerciseCards, loadExercise } from '../../src/exercises/registry.ts'
 import { readLazyAnswers, readMistakes } from '../exercises/answers.ts'
-import { importBuilt } from '../tools/importBuilt.ts'
 import { sample } from '../tools/level.ts'
 
-const { createGraderPool } =
-  await importBuilt<typeof import('../../src/cli/threads/graders.ts')>('src/cli/threads/graders.ts')
 const graders = createGraderPool(availableParallelism())
 afterAll(() => graders.close())
 

@@ -1,6 +1,7 @@
 // Shows a design to others: its image and its Markdown report, with names that try not to stay text.
-import { marked } from 'marked'
+
 import { decode } from 'fast-png'
+import { marked } from 'marked'
 import { describe, expect, test } from 'vitest'
 import { readLink } from '../../runs/links/link.ts'
 import { printIntervention } from '../../sim/interventions/syntax/print.ts'

@@ -1,4 +1,4 @@
-// The code that design.bench.ts measures. This file is compiled before it is measured.
+// The code that design.bench.ts measures.
 import { simulate } from '../../../src/api/index.ts'
 import { compileDesign } from '../../../src/designer/compileDesign.ts'
 import { requireDesign } from '../../../src/designer/document/readDesign.ts'

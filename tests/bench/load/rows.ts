@@ -1,4 +1,4 @@
-// The measurements of load.bench.ts, which compiles this file first so that it runs as fast as the published library.
+// The measurements of load.bench.ts.
 import type { Pattern } from '../../../src/pattern-api/definePattern.ts'
 import { defaultRun } from '../../../src/pattern-api/initialRuns.ts'
 import { resolveSettings } from '../../../src/pattern-api/settings.ts'

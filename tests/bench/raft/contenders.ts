@@ -1,4 +1,4 @@
-// The two simulators that raft.bench.ts compares. This file is compiled before it is measured.
+// The two simulators that raft.bench.ts compares.
 
 import { resolveSettings } from '../../../src/pattern-api/settings.ts'
 import pattern from '../../../src/patterns/leader-election/pattern.ts'

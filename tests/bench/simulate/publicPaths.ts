@@ -1,4 +1,4 @@
-// The code that simulate.bench.ts measures. This file is compiled before it is measured.
+// The code that simulate.bench.ts measures.
 
 import type { Pattern } from '../../../src/pattern-api/definePattern.ts'
 import { subjectOf } from '../../../src/runs/judging/subject.ts'

@@ -1,8 +1,8 @@
 // Exporting a story as slides, and a teacher's plan as Moodle questions.
 import { readFileSync } from 'node:fs'
 import { decode } from 'fast-png'
-import { type Pixels, readPng } from '../../../record/readPng.ts'
 import { decodeQR } from 'qr/decode.js'
+import { type Pixels, readPng } from '../../../record/readPng.ts'
 import { shareTexts } from '../../../src/app/lab/share/texts.ts'
 import { plans } from '../../../src/app/learn/course/plans.ts'
 import { practice } from '../../../src/app/learn/course/practiceParts.ts'

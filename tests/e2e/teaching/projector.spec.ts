@@ -2,8 +2,8 @@
 
 import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
-import { readPng } from '../../../record/readPng.ts'
 import { decodeQR } from 'qr/decode.js'
+import { readPng } from '../../../record/readPng.ts'
 import { statusTexts } from '../../../src/app/display/status/texts.ts'
 import { shareTexts } from '../../../src/app/lab/share/texts.ts'
 import { BUILT_INS } from '../../../src/app/learn/course/builtIns.ts'
@@ -314,8 +314,7 @@ test('a plan is projected from its cover, and its challenges and tasks give the 
   const challenge: PlanPart = { ...common, kind: 'challenge', id: 'cold-start', title: untranslated('Cold start') }
   const content = { title: untranslated('Week 1'), parts: [challenge, firstTask, outage] }
   const { hash } = await writePlanLink({ ...content, notes: untranslated('The answer is 3.') })
-  const scan = async () =>
-    decodeQR(readPng(await page.getByRole('img', { name: shareTexts.en.qr.name }).screenshot()))
+  const scan = async () => decodeQR(readPng(await page.getByRole('img', { name: shareTexts.en.qr.name }).screenshot()))
   await page.setViewportSize({ width: 1920, height: 1080 })
   await page.goto(`./${hash}`)
   await unfoldForTeachers(page)
