@@ -98,6 +98,21 @@ test('a question that was followed with one’s own timing is answered from the 
   await expect(page).toHaveURL(/restart\+stock\+at\+1\.5s/)
 })
 
+test('a repair after the suggested crash is not asked for that crash again @exhaustive', async ({ page }) => {
+  const lab = labOf(page)
+  const conclusion = page.getByRole('main').locator('[data-conclusion]')
+  await page.goto('./#/service-registry')
+  await lab.playhead.fill('8899000')
+  await expect(conclusion).toContainText('Try this: Crash the registry')
+  await lab.pictureParts.getByRole('button', { name: /^Registry/ }).press('c')
+  await lab.seek(10)
+  await lab.panel.getByRole('button', { name: 'Repair everything' }).click()
+  await lab.seek('end')
+  await expect(conclusion.getByRole('button', { name: 'Show the answer' })).toBeVisible()
+  await expect(page.getByText(/^Try this/)).toHaveCount(0)
+  await expect(lab.panel).toContainText(/ignores lookups for 30\ss/)
+})
+
 test('a question that overflows the band stays in the side panel, with its button', async ({ page }) => {
   const lab = labOf(page)
   const question = /Crash the Stock service/

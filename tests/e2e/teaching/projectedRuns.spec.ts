@@ -259,6 +259,19 @@ test.describe('on a 4:3 projector, in French', () => {
     await expect(panel.getByText(/^Dégradé\. .*lag de\s540/)).toBeInViewport({ ratio: 0.99 })
   })
 
+  test('assumptions that do not fit show their first sentence, which unfolds @exhaustive', async ({ page }) => {
+    const panel = page.getByRole('region', { name: labOf(page, 'fr').labels.walkthrough.whatIf })
+    await startWhatIf(page, 'heartbeat?story=dead-or-only-slow&step=false-positive', 'fr')
+    await page.getByRole('button', { name: 'Paramètres' }).press('Enter')
+    await page.getByRole('combobox').first().selectOption('swim')
+    await labOf(page, 'fr').seek('end')
+    const rest = panel.getByText(/^Aucun message n’est perdu ni retardé/)
+    await expect(panel.getByText(/^Le timeout dépasse/)).toBeVisible()
+    await expect(rest).toBeHidden()
+    await panel.getByRole('button', { name: 'Lire la suite' }).press('Enter')
+    await expect(rest).toBeInViewport({ ratio: 0.99 })
+  })
+
   test('a fix that is no guarantee gives the assumptions, and then a run that violates the claim', async ({ page }) => {
     const panel = page.getByRole('region', { name: labOf(page, 'fr').labels.walkthrough.whatIf })
     await startWhatIf(page, 'quorum-store?story=write-meets-read&step=stale-read', 'fr')
