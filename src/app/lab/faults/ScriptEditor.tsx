@@ -44,9 +44,9 @@ export function ScriptEditor({ run, pattern, syntax, runScript }: Props) {
   const lang = usePreferences((preferences) => preferences.lang)
   const texts = useTexts(faultTexts)
   const [applied, setApplied] = useState<Applied | null>(null)
-  const result = applied?.runScript === runScript ? applied : null
-  const cleanScript = result?.errors.length === 0 ? result.text : runScript
   const kept = useUnapplied(SCRIPT_FIELD)
+  const result = applied?.runScript === runScript && (kept || applied.errors.length === 0) ? applied : null
+  const cleanScript = result?.errors.length === 0 ? result.text : runScript
   const { text: script = cleanScript, errors = [] } = useMemo((): Partial<UnappliedText> => {
     if (!kept || kept.runScript === runScript) return kept ?? {}
     return { text: carryOver(kept.text, kept.runScript ?? '', runScript, syntax) }
