@@ -2,7 +2,7 @@
 // weights, and never applies unnoticed to an answer that the teacher has not seen.
 import { COMMENT, hashAnswer, listUnread } from './hashAnswer.ts'
 import type { Points } from './points.ts'
-import type { Student } from './student.ts'
+import { rowsOf, type Student } from './student.ts'
 
 /** The state of things when an entry was made. */
 export interface Basis {
@@ -12,6 +12,8 @@ export interface Basis {
   readonly answer: string
   /** Moodle's date of the submission, or '' if it was not known. */
   readonly submittedAt: string
+  /** The key of the row in which it was typed, if that has another name. It counts only while the two are joined. */
+  readonly typedIn?: string
 }
 
 export interface Adjustment {
@@ -35,10 +37,29 @@ export function storedAdjustmentOf({ keys }: Pick<Student, 'keys'>, adjustments:
   return keys.map((key) => adjustments[key]).find(Boolean) ?? NO_ADJUSTMENT
 }
 
+/** Returns what counts of the entries in one of a student's rows. */
+export function adjustmentInRow(row: Student, student: Student, adjustments: Adjustments): Adjustment {
+  const stored = storedAdjustmentOf(row, adjustments)
+  const isJoined = (key: string) => rowsOf(student).some(({ keys }) => keys.includes(key))
+  const foreign = Object.entries(stored.bases ?? {}).filter(([, { typedIn }]) => typedIn && !isJoined(typedIn))
+  return foreign.length > 0
+    ? clearEntries(
+        stored,
+        foreign.map(([id]) => id),
+      )
+    : stored
+}
+
 /** Merges new entries into an adjustment, and bases them on the present answer and weights. */
-export function enter(previous: Adjustment, entries: Entries, student: Student, points: Points): Adjustment {
+export function enter(
+  previous: Adjustment,
+  entries: Entries,
+  student: Student,
+  points: Points,
+  typedIn?: string,
+): Adjustment {
   const ids = [...Object.keys(entries.points ?? {}), ...(entries.comment === undefined ? [] : [COMMENT])]
-  const bases = ids.map((id) => [id, basisOf(student, id, points.get(id) ?? 0)])
+  const bases = ids.map((id) => [id, { ...basisOf(student, id, points.get(id) ?? 0), ...(typedIn && { typedIn }) }])
   return {
     ...previous,
     points: { ...previous.points, ...entries.points },
@@ -57,7 +78,10 @@ export function findOutdated({ points, comment, bases = {} }: Adjustment, studen
 
 /** Keeps every entry for the student's present answer. */
 export function confirmOutdated(adjustment: Adjustment, student: Student): Adjustment {
-  const bases = Object.entries(adjustment.bases ?? {}).map(([id, { maximum }]) => [id, basisOf(student, id, maximum)])
+  const bases = Object.entries(adjustment.bases ?? {}).map(([id, basis]) => [
+    id,
+    { ...basis, ...basisOf(student, id, basis.maximum) },
+  ])
   return { ...adjustment, bases: Object.fromEntries(bases) }
 }
 

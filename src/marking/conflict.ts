@@ -1,6 +1,6 @@
 // Finds the teacher's entries that could give a student two totals, a classmate's points, or a zero that was meant for
 // a duplicate row. The part then stays empty, until the teacher enters its points for that student.
-import { type Adjustment, type Adjustments, storedAdjustmentOf } from './adjustment.ts'
+import { type Adjustment, type Adjustments, adjustmentInRow } from './adjustment.ts'
 import { trustedMarkOf } from './doubts.ts'
 import { DEFAULT_POINTS, parsePoints, toHundredths } from './points.ts'
 import { hasAttempt, markOf, rowsOf, type Student } from './student.ts'
@@ -27,10 +27,10 @@ interface Entry {
 
 /** Returns a student's conflicts, by part. */
 export function findConflicts(student: Student, adjustments: Adjustments): Record<string, Conflict> {
-  const entriesIn = (rows: readonly Student[]) =>
-    rows.flatMap((row) => listEntries(row, storedAdjustmentOf(row, adjustments)))
-  const own = entriesIn(rowsOf(student))
-  const others = entriesIn(student.lookalikes?.filter(({ keys }) => keys.some((key) => key in adjustments)) ?? [])
+  const entriesIn = (row: Student, owner: Student) => listEntries(row, adjustmentInRow(row, owner, adjustments))
+  const own = rowsOf(student).flatMap((row) => entriesIn(row, student))
+  const adjusted = student.lookalikes?.filter(({ keys }) => keys.some((key) => key in adjustments)) ?? []
+  const others = adjusted.flatMap((row) => entriesIn(row, row))
   const conflicts = [...new Set([...own, ...others].map(({ id }) => id))].flatMap((id) => {
     const isForPart = (entry: Entry) => entry.id === id
     const conflict = own.some(isForPart)

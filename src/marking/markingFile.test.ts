@@ -48,7 +48,7 @@ test('a former version’s table in UTF-16 gains its byte order mark', () => {
 })
 
 test.each([
-  [SAVED.replace(': 1,', ': 6,'), 'newer version'],
+  [SAVED.replace(': 1,', ': 7,'), 'newer version'],
   [SAVED.slice(0, 200), 'damaged or incomplete'],
   [SAVED.replace('"1,5"', '1.5'), 'damaged or incomplete'],
   [SAVED.replace('AOn/', '???'), 'damaged or incomplete'],
@@ -58,7 +58,7 @@ test.each([
 })
 
 test('keeps what the entries were based on, a replaced grade, a damaged file, and the teacher’s two ticks', () => {
-  const bases = { explanation: { maximum: 2, answer: '0123456789abcdef', submittedAt: 'Monday' } }
+  const bases = { explanation: { maximum: 2, answer: '0123456789abcdef', submittedAt: 'Monday', typedIn: 'row 3' } }
   const adjustments = { 'participant 7': { points: { explanation: '1' }, comment: '', bases, replacedGrade: '15.00' } }
   const source = { folder: { name: 'class', files: [{ path: 'a.txt', bytes: null, isDamaged: true as const }] } }
   const work = { ...WORK, source, adjustments, missingAsZero: false, choice: { noAttachments: true, ids: ['B'] } }

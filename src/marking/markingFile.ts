@@ -13,8 +13,9 @@ import * as texts from './texts.ts'
 /**
  * Version 2 added the adjustments' `bases` and the choice `noAttachments`, and 3 `replacedGrade` and `isDamaged`. Version 4
  * added `missingAsZero`, and 5 the choice `ids`. Both changed the hashes in the bases: see `formerHashes.ts`.
+ * Version 6 added the bases' `typedIn`.
  */
-const FORMAT_VERSION = 5
+const FORMAT_VERSION = 6
 
 export interface MarkingWork {
   readonly source: ClassSource
@@ -56,7 +57,12 @@ export function writeMarkingFile({
 z.config({ jitless: true })
 
 const base64 = z.string().transform(fromBase64)
-const basis = z.object({ maximum: z.number().min(0), answer: z.string(), submittedAt: z.string() })
+const basis = z.object({
+  maximum: z.number().min(0),
+  answer: z.string(),
+  submittedAt: z.string(),
+  typedIn: z.string().exactOptional(),
+})
 const adjustment = z.object({
   points: z.record(z.string(), z.string()),
   comment: z.string(),

@@ -2,14 +2,14 @@
 import { csvFormatRows, csvParse } from 'd3-dsv'
 import { expect, test } from 'vitest'
 import { toInputFile } from '../../tests/tools/workbook.ts'
-import { type Adjustments, clearEntries, confirmOutdated, type Entries, enter } from './adjustment.ts'
+import { type Adjustments, clearEntries, confirmOutdated, type Entries } from './adjustment.ts'
 import { markClass } from './marks.ts'
 import { marksAsCsv } from './marksAsCsv.ts'
 import { EXPLANATION } from './points.ts'
 import { readClass, toClassSource } from './reading/classSource.ts'
 import { scoreOf } from './score.ts'
 import type { Student } from './student.ts'
-import { adjustmentOf, changeAdjustment } from './studentAdjustment.ts'
+import { adjustmentOf, changeAdjustment, enterForStudent } from './studentAdjustment.ts'
 import { verifyLink } from './verifyLink.ts'
 
 const ITEM = 'leader-election/two-leaders'
@@ -37,7 +37,7 @@ async function markRows(
 }
 
 function adjust(student: Student | undefined, entries: Entries, adjustments: Adjustments = {}): Adjustments {
-  return changeAdjustment(student as Student, adjustments, (adjustment, row) => enter(adjustment, entries, row, POINTS))
+  return enterForStudent(student as Student, adjustments, entries, POINTS)
 }
 
 const give = (typed: string): Entries => ({ points: { [ITEM]: typed } })
@@ -105,6 +105,17 @@ test('points that were entered for one name do not pass to another that is joine
   expect(totalsOf(rows, adjustments)).toEqual([null, null])
   expect(totalsOf(rows, adjust(rows[1], give('2'), adjustments))).toEqual([2, 2])
   expect(totalsOf(await markRows([SOLVED, SOLVED], ['Card', 'Name'], names), adjustments)).toEqual([3, 4])
+})
+
+test('what was entered for two joined names stays only where it was typed, once they are separated', async () => {
+  const names = ['Eve', 'Bob']
+  const joined = await markRows([SOLVED, FAILED], ['Card'], names)
+  const adjustments = adjust(joined[0], { ...give('3'), comment: 'Close.' })
+  const separated = await markRows([SOLVED, FAILED], ['Card', 'Name'], names)
+  expect(totalsOf(joined, adjustments)).toEqual([3, 3])
+  expect(totalsOf(separated, adjustments)).toEqual([3, 0])
+  expect(separated.map((row) => adjustmentOf(row, adjustments).comment)).toEqual(['Close.', ''])
+  expect(totalsOf(separated, adjust(separated[1], give('1'), adjustments))).toEqual([3, 1])
 })
 
 test.each([

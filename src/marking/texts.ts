@@ -344,8 +344,8 @@ export const chooseIdentifier: Advice = {
 }
 
 export const correctFile: LocalizedText = {
-  en: 'Enter the points where a mark is empty. To join these rows instead, give them the same identifier in your file.',
-  fr: 'Saisissez les points là où la note est vide. Pour réunir plutôt ces lignes, donnez-leur le même identifiant dans votre fichier.',
+  en: 'Enter the points where a mark is empty. To join these rows instead, give them the same identifier in your file before you enter any points.',
+  fr: 'Saisissez les points là où la note est vide. Pour réunir plutôt ces lignes, donnez-leur le même identifiant dans votre fichier, avant toute saisie.',
 }
 
 export const noUsableIdentifier: LocalizedText = {

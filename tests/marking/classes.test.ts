@@ -4,7 +4,7 @@ import { csvParseRows } from 'd3-dsv'
 import * as fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { createGraderPool } from '../../src/cli/threads/graders.ts'
-import { type Adjustments, enter } from '../../src/marking/adjustment.ts'
+import type { Adjustments } from '../../src/marking/adjustment.ts'
 import type { LinkResult } from '../../src/marking/linkResult.ts'
 import { markClass } from '../../src/marking/marks.ts'
 import { namesAndMarksAsCsv } from '../../src/marking/marksAsCsv.ts'
@@ -12,7 +12,7 @@ import { countedMarkOf } from '../../src/marking/missing.ts'
 import { readClass, toClassSource } from '../../src/marking/reading/classSource.ts'
 import { scoreOf } from '../../src/marking/score.ts'
 import type { Student } from '../../src/marking/student.ts'
-import { adjustmentOf, changeAdjustment } from '../../src/marking/studentAdjustment.ts'
+import { adjustmentOf, enterForStudent } from '../../src/marking/studentAdjustment.ts'
 import { type LinkJob, verifyLink } from '../../src/marking/verifyLink.ts'
 import type { Grade } from '../../src/runs/grading/gradeResult.ts'
 import { sampleSize } from '../tools/level.ts'
@@ -164,7 +164,7 @@ describe.each(['a form’s table', 'a form’s workbook'] as const)('with a chos
       for (const { row, item, typed, isBeforeChoice } of entries) {
         const student = (isBeforeChoice ? before : students)[row % students.length] as Student
         const entered = { points: { [drawn.items[item % points.size]?.id ?? '']: typed } }
-        adjustments = changeAdjustment(student, adjustments, (former, own) => enter(former, entered, own, points))
+        adjustments = enterForStudent(student, adjustments, entered, points)
       }
 
       const scores = students.map((row) => scoreOf(row, points, missingAsZero, adjustmentOf(row, adjustments)))

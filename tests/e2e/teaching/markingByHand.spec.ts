@@ -187,9 +187,12 @@ test('a teacher says which rows are one student, keeps their entries, and gets o
   await expect(page.getByRole('row', { name: /^Fay Lin/ })).toContainText(/different names.*Mark by hand/)
   await expect(page.getByRole('button', { name: 'Eve Hart / Fay Lin' })).toBeVisible()
   expect(await totals()).toContain('Eve Hart / Fay Lin,')
+  await page.getByRole('button', { name: /^Adjust .* Eve Hart/ }).click()
+  await page.getByRole('textbox', { name: /two leaders.*Eve Hart/ }).fill('0.9')
+  expect(await totals()).toContain('Eve Hart / Fay Lin,0.9')
   await identifier.check()
   await expect(page.getByRole('row', { name: /^Fay Lin/ })).toContainText('Missing answer')
-  expect(await totals()).toEqual(expect.arrayContaining(['Ada King,0.75', 'Eve Hart,1', 'Fay Lin,']))
+  expect(await totals()).toEqual(expect.arrayContaining(['Ada King,0.75', 'Eve Hart,0.9', 'Fay Lin,']))
 })
 
 test('a teacher adjusts marks, marks explanations and comments, and Moodle’s feedback is kept', async ({ page }) => {

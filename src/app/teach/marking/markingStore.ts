@@ -13,7 +13,7 @@ import { DEFAULT_POINTS, EXPLANATION, type Points, parsePoints } from '../../../
 import type { ClassFile, FileChoice } from '../../../marking/reading/classFile.ts'
 import type { ClassSource } from '../../../marking/reading/classSource.ts'
 import type { Student } from '../../../marking/student.ts'
-import { changeAdjustment } from '../../../marking/studentAdjustment.ts'
+import { changeAdjustment, enterForStudent } from '../../../marking/studentAdjustment.ts'
 import type { Grade } from '../../../runs/grading/gradeResult.ts'
 import { browser } from '../../../session/navigation/browser.ts'
 import { MARKING_LINK } from '../../../session/navigation/router.ts'
@@ -145,9 +145,10 @@ export function setPoints(part: string, text: string): void {
 
 /** Merges the entries into what the teacher has entered for this student. */
 export function adjust(student: Student, entries: Entries): void {
-  const { marks, typedPoints } = useMarking.getState()
+  const { marks, typedPoints, adjustments } = useMarking.getState()
   const points = marks && pointsOf(marks.challenges, typedPoints)
-  if (points) updateAdjustment(student, (adjustment, row) => enter(adjustment, entries, row, points))
+  if (points)
+    useMarking.setState({ adjustments: enterForStudent(student, adjustments, entries, points), isUnsaved: true })
 }
 
 export function updateAdjustment(student: Student, change: (adjustment: Adjustment, row: Student) => Adjustment): void {
