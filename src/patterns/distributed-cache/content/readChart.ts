@@ -2,7 +2,7 @@
 import { decidedGuard, type Instances } from '../../../pattern-api/role.ts'
 import { readMachine } from '../protocol/readMachine.ts'
 
-const FAILS = { en: 'the database fails', fr: 'la base échoue' }
+const FAILS = { en: 'the read fails', fr: 'la lecture échoue' }
 const DUPLICATE = { en: 'a duplicate’s reply', fr: 'réponse à un doublon' }
 
 export const readInstances: Instances = {
@@ -40,12 +40,14 @@ export const readInstances: Instances = {
     'asking -> waiting': { en: 'miss, but another reader has the lease', fr: 'miss, mais un autre lecteur a le bail' },
     'waiting -> asking': { en: 'asks again, after a delay', fr: 'réessaie après un délai' },
     'asking -> loading':
-      variant === 'leases' ? { en: 'miss: gets the lease', fr: 'miss : obtient le bail' } : { en: 'miss', fr: 'miss' },
+      variant === 'leases'
+        ? { en: 'miss: gets the lease, so it alone reloads', fr: 'miss : obtient le bail, et recharge seul' }
+        : { en: 'miss', fr: 'miss' },
     'asking -> bypassing: miss': { en: 'miss', fr: 'miss' },
     'asking -> bypassing: silent': { en: 'the cache does not answer in time', fr: 'le cache ne répond pas à temps' },
     'loading -> served': {
       en: 'gets the value, and sends it to the cache',
-      fr: 'obtient la valeur, et l’envoie au cache',
+      fr: 'obtient la valeur, et la confie au cache',
     },
     'bypassing -> served': { en: 'gets the value', fr: 'obtient la valeur' },
     'loading -> failed': FAILS,

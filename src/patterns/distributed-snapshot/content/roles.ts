@@ -16,15 +16,21 @@ const POLLING_ARROWS: ArrowWords = {
 
 function markerArrows({ recordChannels }: Settings): ArrowWords {
   const report = recordChannels
-    ? { en: 'its balance and the money in transit', fr: 'son solde et l’argent en transit' }
-    : { en: 'only its balance', fr: 'seulement son solde' }
+    ? {
+        en: 'that balance, and the money that came ahead of a marker',
+        fr: 'ce solde, et l’argent reçu avant chaque marqueur',
+      }
+    : { en: 'only that balance', fr: 'seulement ce solde' }
   return {
     'idle -> recording': {
       en: 'initiates, or first marker: records its balance',
       fr: 'à son initiative ou au premier marqueur : note son solde',
     },
-    'recording -> idle': { en: `last marker: reports ${report.en}`, fr: `dernier marqueur : rapporte ${report.fr}` },
-    'recording -> collecting': { en: 'last marker, at the initiator', fr: 'dernier marqueur, chez l’initiatrice' },
+    'recording -> idle': { en: `last marker: reports ${report.en}`, fr: `dernier marqueur : transmet ${report.fr}` },
+    'recording -> collecting': {
+      en: 'last marker, if it is the initiator',
+      fr: 'dernier marqueur, si elle est l’initiatrice',
+    },
     'collecting -> idle': LAST_REPORT,
     'collecting -> recording': { en: 'another snapshot begins', fr: 'un autre snapshot commence' },
   }
@@ -42,20 +48,20 @@ const bank = defineRole({
     idle: {
       title: { en: 'running', fr: 'en service' },
       tone: 'calm',
-      condition: { en: 'is neither recording nor collecting', fr: 'n’enregistre ni ne collecte rien' },
+      condition: { en: 'has no snapshot to work on', fr: 'aucun snapshot à traiter' },
     },
     recording: {
       title: { en: 'recording', fr: 'enregistre' },
       tone: 'trying',
       condition: {
-        en: 'sends a marker on each channel, and awaits one',
-        fr: 'envoie un marqueur sur chaque canal, et en attend un',
+        en: 'sends its markers, awaits one from every bank',
+        fr: 'envoie ses marqueurs, en attend un de chaque banque',
       },
     },
     collecting: {
       title: { en: 'awaiting reports', fr: 'attend les rapports' },
       tone: 'waiting',
-      condition: { en: 'has recorded its own part', fr: 'a enregistré sa propre partie' },
+      condition: { en: 'has recorded its local state', fr: 'a enregistré son état local' },
     },
   },
   arrows: (settings, variant) => (variant === 'chandyLamport' ? markerArrows(settings) : POLLING_ARROWS),

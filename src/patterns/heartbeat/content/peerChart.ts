@@ -36,11 +36,14 @@ export const peerInstances: Instances = {
     },
     'alive -> alive: ack':
       variant === 'swim' && othersAsk
-        ? { en: 'answers a ping, or an indirect probe', fr: 'répond au ping, ou à un sondage indirect' }
+        ? { en: 'answers a ping, directly or through a peer', fr: 'répond au ping, directement ou via un tiers' }
         : { en: 'answers a ping', fr: 'répond au ping' },
-    'alive -> suspected': { en: 'no answer by the end of the interval', fr: 'aucune réponse à la fin de l’intervalle' },
+    'alive -> suspected': {
+      en: 'no answer before the next round of pings',
+      fr: 'aucune réponse avant le tour suivant',
+    },
     'suspected -> alive': { en: 'answers a later ping', fr: 'répond à un nouveau ping' },
     'suspected -> dead': { en: 'the suspicion timeout expires', fr: 'le délai de suspicion expire' },
-    'dead -> alive: ack': { en: 'answers after all', fr: 'répond finalement' },
+    'dead -> alive: ack': { en: 'answers after all', fr: 'finit par répondre' },
   }),
 }

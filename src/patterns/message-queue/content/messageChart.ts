@@ -8,7 +8,7 @@ export const messageInstances: Instances = {
   name: (id) => ({ en: `Message ${id}`, fr: `Message ${id}` }),
   states: {
     visible: { title: { en: 'visible', fr: 'visible' }, tone: 'waiting' },
-    hidden: { title: { en: 'delivered, hidden', fr: 'livré, masqué' }, tone: 'trying' },
+    hidden: { title: { en: 'delivered, hidden from the others', fr: 'livré, masqué aux autres' }, tone: 'trying' },
     deleted: { title: { en: 'deleted', fr: 'supprimé' }, tone: 'good' },
     deadLetter: { title: { en: 'in the dead-letter queue', fr: 'en dead-letter queue' }, tone: 'warning' },
   },
@@ -33,8 +33,8 @@ export const messageInstances: Instances = {
       fr: 'livré à un worker, sans attendre d’ack',
     },
     'visible -> deleted: delete': {
-      en: 'a late ack of the latest delivery is accepted',
-      fr: 'ack tardif de la dernière livraison : accepté',
+      en: 'a late ack is accepted, until it is redelivered',
+      fr: 'ack tardif, avant toute relivraison : accepté',
     },
     'hidden -> visible: expire': { en: 'the visibility timeout expires', fr: 'le délai de visibilité expire' },
     'hidden -> visible: release': {

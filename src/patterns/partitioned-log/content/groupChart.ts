@@ -10,7 +10,7 @@ export const groupInstances: Instances = {
   opensFrom: ['consumer'],
   name: (id) => GROUP_NAMES[id as keyof typeof GROUP_NAMES],
   states: {
-    Empty: { title: { en: 'empty', fr: 'vide' }, tone: 'neutral' },
+    Empty: { title: { en: 'empty, or forming', fr: 'vide, ou en formation' }, tone: 'neutral' },
     PreparingRebalance: {
       title: { en: 'rebalancing: all must rejoin', fr: 'rebalance : tous se réinscrivent' },
       tone: 'waiting',
@@ -25,16 +25,16 @@ export const groupInstances: Instances = {
     },
     'Empty -> PreparingRebalance': { en: 'the initial delay is over', fr: 'le délai initial est écoulé' },
     'PreparingRebalance -> PreparingRebalance: JOIN_GROUP': {
-      en: 'a consumer joins, or rejoins',
-      fr: 'un consommateur s’inscrit ou se réinscrit',
+      en: 'a member joins, or rejoins',
+      fr: 'un membre s’inscrit ou se réinscrit',
     },
     'PreparingRebalance -> PreparingRebalance: sessionExpired': {
-      en: 'a silent member is expelled',
-      fr: 'un membre muet est exclu',
+      en: 'expels a silent member',
+      fr: 'exclut un membre muet',
     },
     'PreparingRebalance -> Stable': {
-      en: 'all have rejoined: partitions are reassigned',
-      fr: 'tous sont inscrits : les partitions sont réattribuées',
+      en: 'all have rejoined: each partition goes to one member',
+      fr: 'tous inscrits : chaque partition va à un seul membre',
     },
     'PreparingRebalance -> Empty': { en: 'no member is left', fr: 'il ne reste aucun membre' },
     'Stable -> PreparingRebalance: JOIN_GROUP': {

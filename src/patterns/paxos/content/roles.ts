@@ -66,14 +66,17 @@ export const roles = {
       promised: {
         title: { en: 'promised', fr: 'a promis' },
         tone: 'calm',
-        condition: { en: 'refuses ballots below its promise', fr: 'refuse les scrutins inférieurs à sa promesse' },
+        condition: {
+          en: 'refuses lower ballots, promises higher ones',
+          fr: 'refuse les scrutins inférieurs, promet aux supérieurs',
+        },
       },
       accepted: {
         title: { en: 'accepted', fr: 'a accepté' },
         tone: 'good',
         condition: {
-          en: 'refuses lower ballots, reports its value to higher ones',
-          fr: 'refuse les scrutins inférieurs, signale sa valeur aux suivants',
+          en: 'refuses lower ballots. A higher one gets its value with the promise, and can replace it',
+          fr: 'refuse les scrutins inférieurs. Un supérieur reçoit sa valeur avec la promesse, et peut la remplacer',
         },
       },
     },
@@ -84,9 +87,9 @@ export const roles = {
       },
       'promised -> accepted': {
         en: 'receives Accept for that ballot or a higher one',
-        fr: 'reçoit Accept pour ce scrutin ou un suivant',
+        fr: 'reçoit Accept pour un scrutin égal ou supérieur',
       },
-      'idle -> accepted': { en: 'receives Accept without its Prepare', fr: 'reçoit Accept sans son Prepare' },
+      'idle -> accepted': { en: 'receives Accept before any Prepare', fr: 'reçoit Accept sans avoir rien promis' },
     }),
     fields: {
       promised: { en: 'Highest ballot promised', fr: 'Numéro de la dernière promesse' },

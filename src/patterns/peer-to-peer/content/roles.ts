@@ -5,16 +5,16 @@ import { peerFields, peerMachine } from '../protocol/peer.ts'
 
 const FIRST_UPDATE = {
   pushPull: {
-    en: 'gets an update, whichever peer calls, or publishes one',
-    fr: 'obtient une mise à jour, qu’il appelle ou soit appelé, ou en publie une',
+    en: 'gets an update. Each round, it compares with a random neighbour',
+    fr: 'obtient une mise à jour. À chaque tour, il se compare à un voisin au hasard',
   },
   push: {
-    en: 'is pushed an update, or publishes one',
-    fr: 'un voisin lui pousse une mise à jour, ou il en publie une',
+    en: 'gets an update, then sends it to a random neighbour each round',
+    fr: 'obtient une mise à jour, puis l’envoie à chaque tour à un voisin au hasard',
   },
   pull: {
-    en: 'asks a neighbour that has an update, or publishes one',
-    fr: 'interroge un voisin qui a une mise à jour, ou en publie une',
+    en: 'gets an update. Each round, it asks a random neighbour for one',
+    fr: 'obtient une mise à jour. À chaque tour, il en demande une à un voisin au hasard',
   },
   flooding: {
     en: 'gets an update, and forwards it once to its neighbours',
@@ -36,12 +36,12 @@ const peer = defineRole({
     informed: {
       title: { en: 'has an update', fr: 'avec une mise à jour' },
       tone: 'good',
-      condition: { en: 'passes it on to its neighbours', fr: 'la transmet à ses voisins' },
+      condition: { en: 'passes it on, ignores duplicates', fr: 'la transmet, ignore les doublons' },
     },
     tired: {
       title: { en: 'stopped gossiping', fr: 'ne diffuse plus' },
       tone: 'waiting',
-      condition: { en: 'keeps the update, but no longer pushes it', fr: 'garde la mise à jour, sans plus la pousser' },
+      condition: { en: 'keeps the update, but no longer pushes it', fr: 'garde la mise à jour, sans plus l’envoyer' },
     },
   },
   arrows: ({ stopAfter }, variant) => ({

@@ -6,7 +6,10 @@ const SEND = {
   en: 'sends PUBLISH, once the subscriber is connected',
   fr: 'envoie PUBLISH, dès que l’abonné est connecté',
 }
-const RESEND = { en: 'reconnection: sends PUBLISH again, with DUP', fr: 'reconnexion : renvoie PUBLISH, marqué DUP' }
+const RESEND = {
+  en: 'reconnection: sends PUBLISH again, as a duplicate',
+  fr: 'reconnexion : renvoie PUBLISH, marqué comme doublon',
+}
 const DISCARD = { en: 'a session that is not persistent ends', fr: 'fin d’une session non persistante' }
 
 export const copyInstances: Instances = {
@@ -55,7 +58,7 @@ export const copyInstances: Instances = {
     'awaitingPuback -> awaitingPuback: CONNECT': RESEND,
     'awaitingPuback -> delivered': {
       en: 'PUBACK: the subscriber has it, at least once',
-      fr: 'PUBACK : l’abonné l’a reçue, au moins une fois',
+      fr: 'PUBACK : copie reçue au moins une fois',
     },
     'awaitingPuback -> dropped': DISCARD,
     'awaitingPubrec -> awaitingPubrec: CONNECT': RESEND,

@@ -2,7 +2,7 @@
 import type { Instances } from '../../../pattern-api/role.ts'
 import { requestMachine } from '../protocol/requestMachine.ts'
 
-const TIMEOUT = { en: 'the timeout expires', fr: 'le timeout expire' }
+const TIMEOUT = { en: 'the timeout expires', fr: 'le délai expire' }
 
 export const requestInstances: Instances = {
   title: { en: 'Request', fr: 'Requête' },
@@ -16,17 +16,20 @@ export const requestInstances: Instances = {
   causes: { reply: ['WRITE_ACK', 'READ_RESPONSE'], repaired: ['REPAIR_ACK'] },
   states: {
     collecting: {
-      title: { en: 'collects the replicas’ replies', fr: 'collecte les réponses des réplicas' },
+      title: {
+        en: 'has asked the replicas, collects their replies',
+        fr: 'interroge les réplicas, collecte leurs réponses',
+      },
       tone: 'trying',
     },
     repairing: { title: { en: 'blocking read repair', fr: 'read repair bloquant' }, tone: 'waiting' },
     answered: {
-      title: { en: 'has answered the client, awaits the rest', fr: 'a répondu au client, attend les autres' },
+      title: { en: 'client answered, awaits the other replicas', fr: 'client servi, attend les autres réplicas' },
       tone: 'good',
     },
     done: { title: { en: 'done', fr: 'terminée' }, tone: 'good' },
     failed: {
-      title: { en: 'failure reported, nothing undone', fr: 'échec signalé, rien n’est annulé' },
+      title: { en: 'failure reported, but a write may stay', fr: 'échec signalé, mais une écriture peut rester' },
       tone: 'warning',
     },
   },
@@ -35,7 +38,7 @@ export const requestInstances: Instances = {
     'collecting -> collecting: reply': { en: 'a reply, but no quorum yet', fr: 'une réponse, pas encore de quorum' },
     'collecting -> answered': {
       en: 'quorum: R replies to a read, W to a write',
-      fr: 'quorum : R réponses en lecture, W en écriture',
+      fr: 'quorum : R réponses (lecture) ou W (écriture)',
     },
     'collecting -> repairing': { en: 'R replies, but some are stale', fr: 'R réponses, dont certaines périmées' },
     'collecting -> failed': TIMEOUT,

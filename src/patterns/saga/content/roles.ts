@@ -48,17 +48,20 @@ const waitingForHuman: StateStyle = {
 const SAGA_ARROWS: ArrowWords = {
   'executing -> executing': { en: 'a step commits, the next starts', fr: 'une étape est validée, la suivante démarre' },
   'executing -> completed': { en: 'the last step commits', fr: 'la dernière étape est validée' },
-  'executing -> compensated': { en: 'the first step is rejected', fr: 'la première étape est refusée' },
+  'executing -> compensated': {
+    en: 'first step rejected: nothing to undo',
+    fr: 'première étape refusée : rien à compenser',
+  },
   'executing -> compensating': {
-    en: 'later step rejected, or attempts run out',
-    fr: 'refus d’une étape ultérieure, ou tentatives épuisées',
+    en: 'another step rejected, or attempts run out',
+    fr: 'autre étape refusée, ou tentatives épuisées',
   },
   'compensating -> compensating': {
     en: 'compensates a step, then the previous one',
     fr: 'compense une étape, puis la précédente',
   },
   'compensating -> compensated': { en: 'the last compensation succeeds', fr: 'la dernière compensation réussit' },
-  'compensating -> stuck': { en: 'a compensation keeps failing', fr: 'une compensation échoue sans cesse' },
+  'compensating -> stuck': { en: 'a compensation fails too often', fr: 'une compensation échoue trop de fois' },
   'stuck -> compensating': {
     en: 'resumed by an operator, or late success',
     fr: 'relance par un opérateur, ou succès tardif',

@@ -11,7 +11,7 @@ export const requestInstances: Instances = {
     queued: { title: { en: 'waits for a worker', fr: 'attend un worker' }, tone: 'waiting' },
     working: { title: { en: 'being processed', fr: 'en traitement' }, tone: 'trying' },
     forwarded: {
-      title: { en: 'holds its worker, awaits the next server', fr: 'garde son worker, attend le serveur suivant' },
+      title: { en: 'waits, holding its worker', fr: 'attend, en bloquant son worker' },
       tone: 'waiting',
     },
     answered: { title: { en: 'response sent', fr: 'réponse envoyée' }, tone: 'good' },
@@ -29,10 +29,10 @@ export const requestInstances: Instances = {
   },
   arrows: () => ({
     'queued -> working': { en: 'a worker is free', fr: 'un worker est libre' },
-    'queued -> failed': { en: 'the queue is full', fr: 'la file est pleine' },
+    'queued -> failed': { en: 'queue full on arrival', fr: 'file pleine à l’arrivée' },
     'queued -> dropped': DEADLINE,
     'working -> forwarded': { en: 'calls the next server', fr: 'appelle le serveur suivant' },
-    'working -> answered': { en: 'the last server finishes', fr: 'le dernier serveur termine' },
+    'working -> answered': { en: 'done, with no further call', fr: 'terminé, sans autre appel' },
     'working -> failed': { en: 'the work fails', fr: 'le traitement échoue' },
     'working -> dropped': DEADLINE,
     'forwarded -> answered': { en: 'the next server responds', fr: 'le suivant répond' },

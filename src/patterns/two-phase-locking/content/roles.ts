@@ -6,7 +6,10 @@ import { siteFields, siteMachine } from '../protocol/site.ts'
 
 /** Why a waiting transaction aborts, by variant. */
 const ABORTS = {
-  edgeChasing: { en: 'deadlock victim: releases its locks', fr: 'victime d’un interblocage : libère ses verrous' },
+  edgeChasing: {
+    en: 'youngest in a cycle of waits: releases its locks',
+    fr: 'la plus jeune d’un cycle d’attentes : libère ses verrous',
+  },
   timeout: { en: 'waits too long: releases its locks', fr: 'attend trop longtemps : libère ses verrous' },
   waitDie: {
     en: 'younger than the holder: dies, releases its locks',
@@ -20,9 +23,9 @@ const ABORTS = {
 const DELAYED_RETRY = { en: 'retries after a delay', fr: 'réessaie après un délai' }
 const stampedRetry = (isKept: boolean): LocalizedText =>
   isKept
-    ? { en: 'retries with the same timestamp', fr: 'réessaie avec la même estampille' }
-    : { en: 'retries with a new timestamp', fr: 'réessaie avec une nouvelle estampille' }
-const LATE_ABORT = { en: 'an abort arrives late', fr: 'une annulation arrive en retard' }
+    ? { en: 'retries, keeping its age', fr: 'réessaie, en gardant son ancienneté' }
+    : { en: 'retries as the youngest', fr: 'réessaie, comme la plus jeune' }
+const LATE_ABORT = { en: 'a delayed abort arrives', fr: 'annulation reçue après coup' }
 const CANCELLED = { en: 'is cancelled', fr: 'est abandonnée' }
 
 const client = defineRole({
@@ -65,9 +68,11 @@ const client = defineRole({
   arrows: ({ holdLocks, keepTimestamp }, variant) => ({
     'idle -> waiting': { en: 'requests the first lock', fr: 'demande le premier verrou' },
     'waiting -> working': holdLocks
-      ? { en: 'gets the first lock, and keeps it', fr: 'obtient le premier verrou, et le garde' }
+      ? { en: 'gets the first lock', fr: 'obtient le premier verrou' }
       : { en: 'gets the first lock, reads, releases it', fr: 'obtient le premier verrou, lit, le libère' },
-    'working -> waiting': { en: 'requests the second lock', fr: 'demande le second verrou' },
+    'working -> waiting': holdLocks
+      ? { en: 'holds one lock, requests the second', fr: 'garde un verrou, demande le second' }
+      : { en: 'requests the second lock', fr: 'demande le second verrou' },
     'waiting -> idle': {
       en: 'gets the second lock: commits, then releases',
       fr: 'obtient le second verrou : valide, puis libère tout',
