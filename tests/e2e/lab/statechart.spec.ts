@@ -152,7 +152,7 @@ test('a message’s chart tells a timeout, a redelivery and an ack that comes to
   const told = dialog.locator('[aria-live]')
   await expect(dialog).toHaveAccessibleName('Message 1')
   await next.click()
-  await expect(told).toContainText(/hidden → visible.*the visibility timeout expires$/)
+  await expect(told).toContainText(/the others → visible.*the visibility timeout expires$/)
   await next.click()
   await expect(told).toContainText(/visible → delivered, hidden.*to a worker$/)
   await next.click()
