@@ -124,7 +124,7 @@ test('a derived chart whose arrows have words draws no others', async () => {
   const { arrows, names } = await draw('paxos', 'acceptor')
   expect(Object.keys(arrows).sort()).toEqual(['idle -> accepted', 'idle -> promised', 'promised -> accepted'])
   expect(Object.values(arrows)).not.toContain('')
-  expect(names[1]).toMatch(/^promised, refuses lower ballots, promises higher ones\. .*accepted: receives Accept/)
+  expect(names[1]).toMatch(/^promised, refuses ballots below its latest promise\. .*accepted: receives Accept/)
 })
 
 test('a role that has no words yet shows its identifiers', async () => {

@@ -17,8 +17,8 @@ const POLLING_ARROWS: ArrowWords = {
 function markerArrows({ recordChannels }: Settings): ArrowWords {
   const report = recordChannels
     ? {
-        en: 'that balance, and the money that came ahead of a marker',
-        fr: 'ce solde, et l’argent reçu avant chaque marqueur',
+        en: 'that balance, and the money that was in transit',
+        fr: 'ce solde, et l’argent qui était en transit',
       }
     : { en: 'only that balance', fr: 'seulement ce solde' }
   return {
@@ -26,7 +26,7 @@ function markerArrows({ recordChannels }: Settings): ArrowWords {
       en: 'initiates, or first marker: records its balance',
       fr: 'à son initiative ou au premier marqueur : note son solde',
     },
-    'recording -> idle': { en: `last marker: reports ${report.en}`, fr: `dernier marqueur : transmet ${report.fr}` },
+    'recording -> idle': { en: `last marker: reports ${report.en}`, fr: `dernier marqueur : déclare ${report.fr}` },
     'recording -> collecting': {
       en: 'last marker, if it is the initiator',
       fr: 'dernier marqueur, si elle est l’initiatrice',
@@ -54,8 +54,8 @@ const bank = defineRole({
       title: { en: 'recording', fr: 'enregistre' },
       tone: 'trying',
       condition: {
-        en: 'sends its markers, awaits one from every bank',
-        fr: 'envoie ses marqueurs, en attend un de chaque banque',
+        en: 'sends a marker to the others, awaits theirs',
+        fr: 'envoie un marqueur aux autres, attend les leurs',
       },
     },
     collecting: {

@@ -29,8 +29,8 @@ export const groupInstances: Instances = {
       fr: 'un membre s’inscrit ou se réinscrit',
     },
     'PreparingRebalance -> PreparingRebalance: sessionExpired': {
-      en: 'expels a silent member',
-      fr: 'exclut un membre muet',
+      en: 'a silent member is expelled',
+      fr: 'un membre muet est exclu',
     },
     'PreparingRebalance -> Stable': {
       en: 'all have rejoined: each partition goes to one member',

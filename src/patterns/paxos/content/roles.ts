@@ -67,16 +67,16 @@ export const roles = {
         title: { en: 'promised', fr: 'a promis' },
         tone: 'calm',
         condition: {
-          en: 'refuses lower ballots, promises higher ones',
-          fr: 'refuse les scrutins inférieurs, promet aux supérieurs',
+          en: 'refuses ballots below its latest promise',
+          fr: 'refuse tout scrutin inférieur à sa dernière promesse',
         },
       },
       accepted: {
         title: { en: 'accepted', fr: 'a accepté' },
         tone: 'good',
         condition: {
-          en: 'refuses lower ballots. A higher one gets its value with the promise, and can replace it',
-          fr: 'refuse les scrutins inférieurs. Un supérieur reçoit sa valeur avec la promesse, et peut la remplacer',
+          en: 'refuses lower ballots, and reports its value in each new promise',
+          fr: 'refuse les scrutins inférieurs, et joint sa valeur à toute nouvelle promesse',
         },
       },
     },

@@ -17,8 +17,8 @@ export const requestInstances: Instances = {
   states: {
     collecting: {
       title: {
-        en: 'has asked the replicas, collects their replies',
-        fr: 'interroge les réplicas, collecte leurs réponses',
+        en: 'contacts the replicas, collects their replies',
+        fr: 'contacte les réplicas, collecte leurs réponses',
       },
       tone: 'trying',
     },

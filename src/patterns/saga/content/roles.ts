@@ -53,8 +53,8 @@ const SAGA_ARROWS: ArrowWords = {
     fr: 'première étape refusée : rien à compenser',
   },
   'executing -> compensating': {
-    en: 'another step rejected, or attempts run out',
-    fr: 'autre étape refusée, ou tentatives épuisées',
+    en: 'later step rejected, or attempts run out',
+    fr: 'refus après l’étape 1, ou tentatives épuisées',
   },
   'compensating -> compensating': {
     en: 'compensates a step, then the previous one',

@@ -29,7 +29,7 @@ export const requestInstances: Instances = {
   },
   arrows: () => ({
     'queued -> working': { en: 'a worker is free', fr: 'un worker est libre' },
-    'queued -> failed': { en: 'queue full on arrival', fr: 'file pleine à l’arrivée' },
+    'queued -> failed': { en: 'rejected: the queue is full', fr: 'rejetée : file pleine' },
     'queued -> dropped': DEADLINE,
     'working -> forwarded': { en: 'calls the next server', fr: 'appelle le serveur suivant' },
     'working -> answered': { en: 'done, with no further call', fr: 'terminé, sans autre appel' },

@@ -7,8 +7,8 @@ import { siteFields, siteMachine } from '../protocol/site.ts'
 /** Why a waiting transaction aborts, by variant. */
 const ABORTS = {
   edgeChasing: {
-    en: 'youngest in a cycle of waits: releases its locks',
-    fr: 'la plus jeune d’un cycle d’attentes : libère ses verrous',
+    en: 'deadlock: the youngest releases its locks',
+    fr: 'interblocage : la plus jeune libère ses verrous',
   },
   timeout: { en: 'waits too long: releases its locks', fr: 'attend trop longtemps : libère ses verrous' },
   waitDie: {
