@@ -9,7 +9,9 @@ export const markRegistry: Rule = (box, sketch) => {
   if (box.kind !== 'service' || box.whySkipped || !namesRegistry(box.heading ?? box.name)) return null
   const isStore = (other: Box) => is('cache', 'database', 'queue')(other) || namesPooler(cluesOf(other))
   const hasStore = [...targetsOf(sketch, box), ...sourcesOf(sketch, box)].some(isStore)
-  return hasStore ? null : { boxes: [{ ...box, whySkipped: texts.tooling }] }
+  // Its database may be one that the file only gives the address of.
+  const callsOutside = box.notes?.some(({ why }) => why === texts.outsideAddress)
+  return hasStore || callsOutside ? null : { boxes: [{ ...box, whySkipped: texts.tooling }] }
 }
 
 /** Leaves out a box that is no component, unless the user keeps it. An arrow carries on through an annotation. */

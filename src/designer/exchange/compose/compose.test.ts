@@ -835,6 +835,11 @@ describe('a service registry', () => {
 
   test('is not assumed if the service has a store, or a longer name', () => {
     expect(imported(withRegistry('discovery', '[db]')).wiring).toContain('discovery > db')
+    const withOutsideStore = compose(
+      'web: { build: ./web, ports: [80], depends_on: [discovery] }',
+      'discovery: { build: ./discovery, environment: { DATABASE_URL: "postgres://db.example.com/films" } }',
+    )
+    expect(imported(withOutsideStore).wiring).toContain('web > discovery')
     expect(imported(withRegistry('music-discovery')).wiring).toContain('loans > music-discovery')
   })
 })
