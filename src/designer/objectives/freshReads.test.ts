@@ -146,6 +146,7 @@ describe('a cache', () => {
   test('is not tested by a run that is shorter than the limit, unless it cannot exceed it', () => {
     const script = [...reads(1000, 9000), ...writes(2000)]
     expect(judge(cached({ ttlMs: 60_000 }), 20_000, script)).toBe('untested')
+    expect(judge(cached({ ttlMs: 20_000 }), 20_000, script)).toBe('untested')
     expect(judge(cached({ ttlMs: 15_000 }), 20_000, script)).toBe('held')
   })
 })

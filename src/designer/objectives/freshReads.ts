@@ -105,7 +105,10 @@ export const stalenessUs = ({ t, missed }: Answer): number => t - (missed?.t ?? 
 
 /** True if the caches can exceed the limit, which no run can show until it is longer than the limit. */
 export function isSlowToTest(design: Design, staleMs: number): boolean {
-  return staleMs > 0 && worstStalenessMs(design) > staleMs
+  const keptMs = worstStalenessMs(design)
+  // A response is already old when it is stored, by as long as its caller waits.
+  const callMs = Math.max(0, ...design.connections.map(({ timeoutMs }) => timeoutMs ?? 0))
+  return staleMs > 0 && keptMs > 0 && keptMs + callMs >= staleMs
 }
 
 export function freshReadMonitor(design: Design, staleMs: number): Monitor<Answers, DesignTrace> {

@@ -169,8 +169,8 @@ export function describeTooFewRequests(design: Design, objective: Objective): Lo
 export function describeTooShortRun(staleMs: number): LocalizedText {
   const { en, fr } = formatMs(staleMs)
   return {
-    en: `A cached entry can be more than ${en} out of date, but no read has come that long after a write. Only a longer run can test this.`,
-    fr: `Une entrée en cache peut avoir plus de ${fr} de retard, mais aucune lecture n’a eu lieu aussi longtemps après une écriture. Seule une exécution plus longue peut le tester.`,
+    en: `A cached entry may be more than ${en} out of date, but no read has come that long after a write. Only a longer run can test this.`,
+    fr: `Une entrée en cache pourrait avoir plus de ${fr} de retard, mais aucune lecture n’a eu lieu aussi longtemps après une écriture. Seule une exécution plus longue peut le tester.`,
   }
 }
 
