@@ -47,7 +47,7 @@ export function useCardStep(isViolated: boolean): CardStep | null {
   if (hasFailed)
     return { kind: 'failed', note: statusTexts[language].stepFailed, button: { label: page.retry, action: 'retry' } }
 
-  // If the run ends at its baseline's level, the user's change is not what did the harm.
+  // If the run ends at its baseline's level, advice about “the same fault” could blame the wrong thing.
   const isHarmless = answer === 'pending' || answer?.isIdle || answer?.endsAtSameLevel
   const nextStep = step && !(step.kind === 'setting' && isHarmless) ? describeNextStep(step, language) : null
   const isInTrouble = isViolated || (step !== null && CURES.includes(step.kind))
