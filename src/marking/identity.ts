@@ -22,8 +22,8 @@ interface ChosenIdentifier {
   readonly key: string
   /** Like `nameKeys`, for all the chosen cells together, and with each number as `digitsOf` gives it. */
   readonly looseKeys: readonly string[]
-  /** How many of the cells hold a number or an address, rather than words. */
-  readonly codeCount: number
+  /** `words` if no cell has a digit or an address, and `formal` if one is an address or a full student number. */
+  readonly kind: 'words' | 'formal' | 'other'
   /** The cells, as in `identifiers`. */
   readonly values: readonly string[]
 }
@@ -64,11 +64,17 @@ function readChosen(cells: readonly string[]): ChosenIdentifier | null {
   const codes = keys.filter((key) => !isName(key)).map((code) => (isNumber(code) ? digitsOf(code) : code))
   const [nameKey = '', ...otherKeys] = listNameKeys(values.filter(isName).join(' '))
   const looseKeys = [nameKey, ...otherKeys].map((key) => [key, ...codes].join('\n'))
-  return { key: keys.join('\n'), looseKeys, codeCount: codes.length, values }
+  const isFormal = keys.some((key) => key.includes('@') || isFullNumber(key))
+  return { key: keys.join('\n'), looseKeys, kind: isFormal ? 'formal' : codes.length > 0 ? 'other' : 'words', values }
 }
 
 export function isNumber(value: string): boolean {
   return !value.includes('@') && /\d/.test(value)
+}
+
+/** False for a form's count of its responses, and for a login such as "areed2". */
+export function isFullNumber(value: string): boolean {
+  return isNumber(value) && /\d{4}/.test(value)
 }
 
 /** Returns a student number without its separators, and the leading zeros that a spreadsheet may drop. */
@@ -78,6 +84,8 @@ export function digitsOf(number: string): string {
 
 function hasThreeUnrelatedNames(rows: readonly Identity[]): boolean {
   const names = new Map(rows.filter(({ name }) => name !== '').map(({ name, words }) => [name, words]))
+  // In an anonymous class, the chosen identifier stands for the name.
+  if (names.size === 0) return new Set(rows.flatMap(({ chosen }) => chosen?.key ?? [])).size >= 3
   return hasUnrelatedNames([...names.values()], 3)
 }
 

@@ -2,7 +2,16 @@
 //
 // Invariant: the rows of a person have the same value of the identifier that the teacher chose. Without that choice, they
 // are joined by identifiers, and every pair of them agrees. Nothing here depends on the order of the rows.
-import { chosenKeysOf, digitsOf, type Identity, isNumber, listByKey, listKeys, readIdentities } from './identity.ts'
+import {
+  chosenKeysOf,
+  digitsOf,
+  type Identity,
+  isFullNumber,
+  isNumber,
+  listByKey,
+  listKeys,
+  readIdentities,
+} from './identity.ts'
 import { areRelated, haveSameWords, isSameName } from './reading/names.ts'
 import type { Submission } from './reading/submission.ts'
 
@@ -38,7 +47,7 @@ export function splitByName(person: Person): Person[] {
 
 /** Whether only a chosen name joins two rows that their student numbers tell apart. */
 function areNamesakes(a: Identity, b: Identity): boolean {
-  return a.chosen?.codeCount === 0 && numbersDiffer(a, b) && !sharesIdentifier(a, b, () => true)
+  return a.chosen?.kind === 'words' && numbersDiffer(a, b, isFullNumber) && !sharesIdentifier(a, b, () => true)
 }
 
 /** Whether a row that was not joined to a person may be theirs after all, with a typing mistake or a second address. */
@@ -50,7 +59,9 @@ export function isLookalike(person: Person, b: Identity): boolean {
     if (!identifiersDiffer(a, b) && areJoined(a, b, settled)) return true
     if (sharesIdentifier(a, b, () => true) && haveOneName(a, b)) return true
     // A word in place of a number or an address, such as "unknown", tells nobody apart.
-    if (a.chosen && a.chosen.codeCount === b.chosen?.codeCount) return overlap(a.chosen.looseKeys, b.chosen.looseKeys)
+    const kinds = [a.chosen?.kind, b.chosen?.kind]
+    const hasPlaceholder = kinds.includes('words') && kinds.includes('formal')
+    if (a.chosen && b.chosen && !hasPlaceholder) return overlap(a.chosen.looseKeys, b.chosen.looseKeys)
     return overlap(a.nameKeys, b.nameKeys) && (a.isChosen || !numbersDiffer(a, b))
   })
 }
@@ -90,10 +101,10 @@ function identifiersDiffer(a: Identity, b: Identity): boolean {
 }
 
 /** A student can have two addresses, but only one number. */
-function numbersDiffer(a: Identity, b: Identity): boolean {
+function numbersDiffer(a: Identity, b: Identity, counts = isNumber): boolean {
   return a.identifiers.some((value, column) => {
     const other = b.identifiers[column] ?? ''
-    return value !== other && isNumber(value) && isNumber(other) && digitsOf(value) !== digitsOf(other)
+    return value !== other && counts(value) && counts(other) && digitsOf(value) !== digitsOf(other)
   })
 }
 

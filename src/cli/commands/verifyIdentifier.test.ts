@@ -158,7 +158,7 @@ test.each([
   ['a nickname with the same number', 'C --id Name', ['Daniel Roy;;101;solved', 'Dan;;101;failed']],
   ['a misspelling with the same number', 'C --id Name', ['Dan Roy;;101;solved', 'Dan Riy;;101;failed']],
   ['two misspelt words with the same number', 'C --id Name', ['Jon Smyth;;101;solved', 'John Smith;;101;failed']],
-  ['a word in place of a number', 'C', ['Dan;;unknown;solved', 'Dan;;101;failed']],
+  ['a word in place of a number', 'C', ['Dan;;unknown;solved', 'Dan;;2101;failed']],
   ['a number without its leading zero', 'C', ['Dan;;0101;solved', 'Dan;;101;failed']],
   ['a blank address with another number', 'Email', ['Dan;d@x.test;101;solved', 'Dan;;110;failed']],
   ['a name without its apostrophe', 'Name', ['Al O’Neil;;;solved', 'ONeil Al;;;failed']],
@@ -178,11 +178,29 @@ test('a row is compared with each attempt of another, even if that one’s own m
 
 test('the name does not hide namesakes whose numbers differ, unless they share an address', async () => {
   const headings = 'Name;Email;Student number;Link'
-  const file = table(headings, 'Wei Li;;101;solved', 'Wei Li;;102;', 'Al;a@x.test;103;solved', 'Al;a@x.test;130;')
-  const noAddresses = table('Name;Student number;Link', 'Wei Li;101;solved', 'Wei Li;102;')
-  expect(await listTotals(file, '--id Name')).toEqual(['Wei Li (101) / Wei Li (102) = ', 'Al = 1'])
+  const file = table(headings, 'Wei Li;;2101;solved', 'Wei Li;;2102;', 'Al;a@x.test;2103;solved', 'Al;a@x.test;2130;')
+  const noAddresses = table('Name;Student number;Link', 'Wei Li;2101;solved', 'Wei Li;2102;')
+  expect(await listTotals(file, '--id Name')).toEqual(['Wei Li (2101) / Wei Li (2102) = ', 'Al = 1'])
   expect((await runCommand(`${COMMAND} --id Name`, { in: noAddresses })).out).toContain('choose the student number')
-  expect(await listTotals(noAddresses, '--id B')).toEqual(['Wei Li (101) = 1', 'Wei Li (102) = 0'])
+  expect(await listTotals(noAddresses, '--id B')).toEqual(['Wei Li (2101) = 1', 'Wei Li (2102) = 0'])
+})
+
+test.each([
+  [
+    'a login with a digit',
+    'Username',
+    ['Name;Username;Link', 'Al;al;solved', 'Al;al2;failed'],
+    ['Al (al) = 1', 'Al (al2) = 0'],
+  ],
+  ['a count of the responses', 'Name', ['id;Name;Link', '1;Al;solved', '2;Al;'], ['Al = 1']],
+  [
+    'a tutor’s address in an anonymous class',
+    'Card',
+    ['Card;Tutor email;Link', 'k1;t@x.test;solved', 'k2;t@x.test;failed', 'k3;t@x.test;'],
+    ['t@x.test (Row 2) = 1', 't@x.test (Row 3) = 0', 't@x.test (Row 4) = 0'],
+  ],
+])('%s leaves no doubt with --id %s', async (_, id, [headings = '', ...rows], totals) => {
+  expect(await listTotals(table(headings, ...rows), `--id ${id}`)).toEqual(totals)
 })
 
 test('a first and a last name that are swapped keep their lines, and are compared', async () => {
