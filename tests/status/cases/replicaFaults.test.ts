@@ -67,6 +67,16 @@ describe('quorum-store', () => {
     expect(statusAt(4, 'fr')).toContain('les requêtes confiées à ce réplica échouent')
   })
 
+  test.each([
+    [2, 1, 'reads'],
+    [1, 2, 'writes'],
+    [2, 2, 'requests'],
+  ])('with R = %i and W = %i, a replica that only the clients reach fails its %s', async (R, W, failing) => {
+    const cuts = ['r1', 'r3', 'r4', 'r5'].map((other) => `cut r2--${other} from 1s`)
+    const statusAt = await play('quorum-store', 'cassandra', cuts, { R, W, nodes: 5 })
+    expect(statusAt(4)).toContain(`but ${failing} that pick it as coordinator fail`)
+  })
+
   test('a wiped replica lacks its key until anti-entropy brings it back', async () => {
     const lines = ['ask client put x=1 at 1s', ...wipe('r1')]
     const statusAt = await play('quorum-store', 'cassandra', lines, { requestRate: 0 })

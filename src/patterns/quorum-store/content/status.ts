@@ -148,6 +148,10 @@ function describeHints(store: Store): LocalizedText {
   )
 }
 
+const REQUESTS = { en: 'requests', fr: 'requêtes' }
+const READS = { en: 'reads', fr: 'lectures' }
+const WRITES = { en: 'writes', fr: 'écritures' }
+
 function findBadCoordinator(store: Store): Ruling | undefined {
   const { ring, keys, clients, settings, canTalk } = store
   const needed = Math.max(settings.R, settings.W)
@@ -174,11 +178,19 @@ function findBadCoordinator(store: Store): Ruling | undefined {
     ? { en: 'Other nodes can stand in', fr: 'D’autres nœuds peuvent prendre le relais' }
     : { en: `A quorum of ${needed} remains`, fr: `Il reste un quorum de ${needed}` }
   const [it, replica] = bad.length > 1 ? ['them', 'ces réplicas'] : ['it', 'ce réplica']
+  const hasSmallerQuorum = (node: string) =>
+    clients.some((client) => canTalk(client, node)) &&
+    keys.some(
+      (key) =>
+        replicasOf(store, key).includes(node) && responsesTo(store, node, key) >= Math.min(settings.R, settings.W),
+    )
+  const failing =
+    settings.R === settings.W || !bad.some(hasSmallerQuorum) ? REQUESTS : settings.R > settings.W ? READS : WRITES
   const hints = describeHints(store)
   return say(
     'degraded',
-    `${obstacle.en}. ${rule.en}, but requests that pick ${it} as coordinator fail.${hints.en}`,
-    `${obstacle.fr}. ${rule.fr}, mais les requêtes confiées à ${replica} échouent.${hints.fr}`,
+    `${obstacle.en}. ${rule.en}, but ${failing.en} that pick ${it} as coordinator fail.${hints.en}`,
+    `${obstacle.fr}. ${rule.fr}, mais les ${failing.fr} confiées à ${replica} échouent.${hints.fr}`,
   )
 }
 
