@@ -18,6 +18,7 @@ import state1_8_0 from './browserState/1.8.0.json' with { type: 'json' }
 import state1_9_0 from './browserState/1.9.0.json' with { type: 'json' }
 import state1_10_0 from './browserState/1.10.0.json' with { type: 'json' }
 import state2_0_0 from './browserState/2.0.0.json' with { type: 'json' }
+import state2_1_0 from './browserState/2.1.0.json' with { type: 'json' }
 import state5a7d3795 from './browserState/5a7d3795.json' with { type: 'json' }
 import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
@@ -63,6 +64,7 @@ test.each([
   ['1.8.0', state1_8_0, 1],
   ['1.10.0', state1_10_0, 1],
   ['2.0.0', state2_0_0, 1],
+  ['2.1.0', state2_1_0, 1],
 ])('the last session of %s keeps its branches', async (_, state, branchCount) => {
   const session = await parseSession(state.localStorage['faultline.last'], loadPattern)
   expect(session).toMatchObject({ ignored: [], history: { tree: { branches: { length: branchCount } } } })
@@ -293,6 +295,7 @@ const historyEntries = [
   state1_8_0,
   state1_10_0,
   state2_0_0,
+  state2_1_0,
 ]
   .flatMap(({ sessionStorage }) => Object.entries<string>(sessionStorage))
   .filter(([key]) => key.startsWith('faultline.entry.'))

@@ -1,4 +1,4 @@
-// The plans, plan links, saved markings and progress files of releases b1056470, 1.1.0 and 1.8.0 to 2.0.0 must keep opening.
+// The plans, plan links, saved markings and progress files of releases b1056470, 1.1.0 and 1.8.0 to 2.1.0 must keep opening.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -177,6 +177,13 @@ test('a marking of 2.0.0 keeps its identifier and every entry', async () => {
   ])
   // 2.0.0 gave a point to a second row of that student, and to two names with one number, of which one had no answer.
   expect(rows.slice(5).map(({ earned }) => earned)).toEqual([null, null, null])
+})
+
+test('a marking of 2.1.0 keeps the points of a line with two names, and the row in which they were typed', async () => {
+  const lastTwo = async (ids: readonly string[]) =>
+    (await reopenMarking('marking-two-names.json', 1, ids)).rows.slice(-2).map(({ earned }) => earned)
+  expect(await lastTwo([])).toEqual([0.9, 0.9])
+  expect(await lastTwo(['A', 'B'])).toEqual([0.9, null])
 })
 
 test.each([
