@@ -142,14 +142,15 @@ for (const viewport of [
         await expectTidy('at the answer')
 
         await page.keyboard.press('ControlOrMeta+z')
-        // At the pause itself, this crash could be the suggested one.
         await lab.playhead.fill(String((point.madeAtMs + 1) * US_PER_MS))
         await lab.selectTool('crash')
-        await lab.drawing
+        const nodes = lab.drawing
           .getByRole('button', { name: /^(?!.*(en panne|absent))/ })
           .and(page.locator('[data-node]'))
-          .nth(1)
-          .press('Enter')
+        // The ending only asks its question again of someone who has tried something else.
+        const crash = `crash ${await nodes.nth(1).getAttribute('data-node')} `
+        const isSuggested = showMe.interventions?.every((line) => line.startsWith(crash))
+        await nodes.nth(isSuggested ? 0 : 1).press('Enter')
         const repair = page.locator('[data-repair]')
         await expect(repair).toBeVisible()
         if (isPhone) expect((await repair.boundingBox())?.height).toBeGreaterThanOrEqual(TOUCH_PX)
