@@ -58,6 +58,8 @@ test('a plain HTML lesson is listed, styled, and leads to the live one in its la
   await page.getByRole('link', { name: 'Saga', exact: true }).click()
   await expect(page.getByRole('article')).toContainText('compensation')
   await expect(page.getByRole('article')).toHaveCSS('font-family', /Inter/)
+  // The article appears before all of its figures have arrived.
+  await page.waitForLoadState()
   const stills = page.getByRole('figure').getByRole('img')
   await expect(stills).toHaveCount(await page.getByRole('figure').count())
   await expect(stills.first()).toContainText('Paiement')
