@@ -11,10 +11,10 @@ import { useSession } from '../../../session/store.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { stripBackticks } from '../../../text/markup.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
-import { useChangedStory, useCounterexample, useFinalAnswer, useWhatIfAnswer } from '../narration/whatIfOutcome.ts'
 import { useOffer } from './statusStore.ts'
 import { statusTexts } from './texts.ts'
 import type { RepairAction } from './useRepair.ts'
+import { useChangedStory, useCounterexample, useFinalAnswer, useWhatIfAnswer } from './whatIfOutcome.ts'
 
 export type CardAction =
   | Extract<NextStep, { readonly kind: 'setting' | 'safeguard' }>

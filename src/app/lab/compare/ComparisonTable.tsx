@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { openSide } from '../../../session/side.ts'
 import { twin } from '../../../session/twin.ts'
-import { useSideNames } from '../../display/comparison/useSideNames.ts'
+import { useSideNames } from '../../display/narration/useSideNames.ts'
 import css from './Compare.module.css'
 import { useIsBehind } from './useComparison.ts'
 

@@ -13,7 +13,7 @@ import {
   fieldId,
   fieldValue,
   type SettingField,
-} from '../../display/comparison/comparedFields.ts'
+} from '../../display/narration/comparedFields.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText } from '../../ui/i18n/messages.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'

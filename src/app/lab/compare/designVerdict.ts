@@ -3,7 +3,7 @@
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Claim } from '../../../sim/claim.ts'
 import { claimStatusOf } from '../../../sim/replay/claimStatus.ts'
-import type { SideNames } from '../../display/comparison/comparedFields.ts'
+import type { SideNames } from '../../display/narration/comparedFields.ts'
 import type { Messages } from '../../ui/i18n/allTexts.ts'
 import type { SideData } from './differences.ts'
 import { differenceTexts } from './differenceTexts.ts'

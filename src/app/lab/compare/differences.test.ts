@@ -15,7 +15,7 @@ import { createTraceBuffer } from '../../../sim/replay/traceBuffer.ts'
 import type { Run } from '../../../sim/run.ts'
 import { createSimulation } from '../../../sim/simulation.ts'
 import { createChartRecorder } from '../../../view/charts/chartRecorder.ts'
-import { comparedFieldsOf, describeTwin, nameSides } from '../../display/comparison/comparedFields.ts'
+import { comparedFieldsOf, describeTwin, nameSides } from '../../display/narration/comparedFields.ts'
 import { en, fr } from '../../ui/i18n/allTexts.ts'
 import { describeDifferences, listUnsharedClaims, operationsChart, type SideData } from './differences.ts'
 

@@ -2,7 +2,7 @@
 import type { BaselineEnd } from '../../../impact/baselineEnd.ts'
 import { LEVEL_NAMES } from '../../../impact/status/levelNames.ts'
 import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
-import { useSideNames } from '../../display/comparison/useSideNames.ts'
+import { useSideNames } from '../../display/narration/useSideNames.ts'
 import { statusTexts } from '../../display/status/texts.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import css from './WithoutChange.module.css'

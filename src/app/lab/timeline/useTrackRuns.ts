@@ -3,7 +3,7 @@ import { statusHistory, useSession } from '../../../session/store.ts'
 import { twin } from '../../../session/twin.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TrackRun } from '../../../view/timeline/track/Track.tsx'
-import { useSideNames } from '../../display/comparison/useSideNames.ts'
+import { useSideNames } from '../../display/narration/useSideNames.ts'
 
 /** The open run, and the second run of a comparison once it has started. */
 export function useTrackRuns(): TrackRun[] {

@@ -6,7 +6,7 @@ import { openSide, type Side } from '../../../session/side.ts'
 import { useSession } from '../../../session/store.ts'
 import { twin } from '../../../session/twin.ts'
 import { useSize } from '../../../view/useSize.ts'
-import { useSideNames } from '../../display/comparison/useSideNames.ts'
+import { useSideNames } from '../../display/narration/useSideNames.ts'
 import css from './StepView.module.css'
 import { pictureSizeIn, useStacking } from './useStacking.ts'
 

@@ -1,7 +1,7 @@
 // Draws a still's subject in the page instead of as an image, so that it suits a phone and follows the theme.
 import { useState } from 'react'
 import { createFrozenSide } from '../../../session/clips/recordedSide.ts'
-import { comparedFieldsOf, describeSettings } from '../../display/comparison/comparedFields.ts'
+import { comparedFieldsOf, describeSettings } from '../../display/narration/comparedFields.ts'
 import { StepDrawing } from '../../learn/walkthrough/StepDrawing.tsx'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import type { StillSubject } from '../stills/still.ts'

@@ -10,8 +10,8 @@ import type { Run } from '../../../sim/run.ts'
 import { createCounterexampleRunner, createWhatIfRunner } from '../../../worker/impactRunner.ts'
 import type { WhatIfJob } from '../../../worker/protocol.ts'
 import { useAtPlayhead } from '../playback/useFrame.ts'
-import { useOwnEditCount } from '../status/statusStore.ts'
-import { useJobResult } from '../status/useJobResult.ts'
+import { useOwnEditCount } from './statusStore.ts'
+import { useJobResult } from './useJobResult.ts'
 
 /** The latest answer, with the run that it describes. The outcome is null if the worker has failed. */
 const useAnswer = create<{ readonly run: Run | null; readonly outcome: WhatIfOutcome | null }>()(() => ({

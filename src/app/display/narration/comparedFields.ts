@@ -7,7 +7,7 @@ import type { Comparison } from '../../../runs/comparison.ts'
 import { patternFor } from '../../../runs/subjects/designOfRun.ts'
 import type { ParameterValue, Run } from '../../../sim/run.ts'
 import type { Messages } from '../../ui/i18n/allTexts.ts'
-import { formatParameterValue, shortTitle } from '../narration/formatParameter.ts'
+import { formatParameterValue, shortTitle } from './formatParameter.ts'
 
 /** A setting in which two runs can differ: a parameter or the variant. */
 export type SettingField = { readonly kind: 'variant' } | { readonly kind: 'parameter'; readonly parameter: Parameter }
