@@ -75,7 +75,7 @@ function explainStarvation(violation: DatabaseViolation, query: MessageDelivered
   return {
     what: {
       en: `After ${en}, a query from @${query.from} was still queued at @${database}, where reports held ${taken.en}.`,
-      fr: `Depuis ${fr}, une requête de @${query.from} attendait @${database}, dont les rapports occupaient ${taken.fr}.`,
+      fr: `Depuis ${fr}, une requête de @${query.from} attendait @${database}, où les rapports occupaient ${taken.fr}.`,
     },
     marks: [
       { node: invoked.client, label, isWrong: true },
