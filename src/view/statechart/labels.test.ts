@@ -149,14 +149,14 @@ test.each(['en', 'fr'] as const)(
 )
 
 test.each([
-  ['en', 'ELECTION [not crossing]', '[else]', 'PREPARE [else: not old, not willing]'],
-  ['fr', 'ELECTION [non crossing]', '[sinon]', 'PREPARE [sinon\u202f: non old, non willing]'],
+  ['en', 'ELECTION [not crossing]', '[else]', 'call [else: not noCertificate, not circuitOpen]'],
+  ['fr', 'ELECTION [non crossing]', '[sinon]', 'call [sinon\u202f: non noCertificate, non circuitOpen]'],
 ] as const)(
   'an else (%s) names a single guard, and leaves several to the table',
   async (lang, one, several, details) => {
     const bully = await draw('leader-election', 'bullyNode', { lang })
     expect(bully.chart.transitions.map(bully.labeller.code)).toContain(one)
-    const { chart, labeller } = await draw('two-phase-commit', 'participant', { lang })
+    const { chart, labeller } = await draw('sidecar', 'proxy', { variant: 'proxy', lang })
     expect(chart.transitions.map(labeller.guard)).toContain(several)
     expect(chart.transitions.map(labeller.code)).toContain(details)
   },

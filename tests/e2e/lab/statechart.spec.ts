@@ -158,9 +158,10 @@ test('a message’s chart tells a timeout, a redelivery and an ack that comes to
   await next.click()
   await expect(told).toContainText(/is ignored\s*on an acknowledgement from Worker 1$/)
   await expect(taken).toHaveText(/^an ack/)
+  await expect(told).toContainText('deliveries: 2 · delivered to: Worker 2')
 })
 
-test('the chart opens on the user’s own saga, and says when a crash has lost it', async ({ page }) => {
+test('the chart opens on the user’s own saga, and says when its node has forgotten it', async ({ page }) => {
   const lab = labOf(page)
   await lab.open(
     '#/saga?progressLog=off&requestRate=20&until=4s&at=1s&do=crash+orchestrator+at+1.1s&do=restart+orchestrator+at+2s',
@@ -175,7 +176,7 @@ test('the chart opens on the user’s own saga, and says when a crash has lost i
   await lab.seek(1.5)
   await expect(figure).toContainText(detailTexts.en.notes.crashed)
   await lab.seek(2)
-  await expect(figure).toContainText(detailTexts.en.notes.lost)
+  await expect(figure).toContainText(detailTexts.en.notes.forgotten)
   await expect(figure.getByRole('button', { name: /current state/ })).toHaveCount(0)
 })
 

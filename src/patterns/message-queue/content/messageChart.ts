@@ -1,11 +1,15 @@
 // The words of a message's statechart.
 import { decidedGuard, type Instances } from '../../../pattern-api/role.ts'
-import { messageMachine } from '../protocol/messageMachine.ts'
+import { type MessageValues, messageMachine } from '../protocol/messageMachine.ts'
 
 export const messageInstances: Instances = {
   title: { en: 'Message', fr: 'Message' },
   machine: messageMachine,
   name: (id) => ({ en: `Message ${id}`, fr: `Message ${id}` }),
+  describeValues: ({ received, holder }: MessageValues, { nameOf }) => [
+    { en: `deliveries: ${received}`, fr: `livraisons : ${received}` },
+    ...(holder === null ? [] : [{ en: `delivered to: ${nameOf(holder)}`, fr: `livré à : ${nameOf(holder)}` }]),
+  ],
   states: {
     visible: { title: { en: 'visible', fr: 'visible' }, tone: 'waiting' },
     hidden: { title: { en: 'delivered, hidden from the others', fr: 'livré, masqué aux autres' }, tone: 'trying' },

@@ -15,6 +15,8 @@ interface MessageContext {
 export type MessageEvent =
   { readonly type: 'offer' | 'expire' } | { readonly type: ReceiptAction; readonly receipt: number }
 
+export type MessageValues = Pick<LeasedMessage, 'received' | 'holder'>
+
 const ACTIONS = reducerActions('restartLease')
 
 export const messageMachine = setup({

@@ -9,12 +9,13 @@
 import { type LeasedMessage, leaseTo, releaseLease } from '../../../pattern-parts/algorithms/messageLeases.ts'
 import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
 import { type Effect, erase, SYNC } from '../../../pattern-parts/node/effects.ts'
+import { withValues } from '../../../pattern-parts/node/instances.ts'
 import { type HandlerResult, inOrder, reduceEach, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
 import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received } from '../../../sim/node.ts'
 import type { QueueSettings } from '../parameters.ts'
-import { type MessageEvent, messageChart } from './messageMachine.ts'
+import { type MessageEvent, type MessageValues, messageChart } from './messageMachine.ts'
 import type { ConsumerMessage, SendRequest } from './messages.ts'
 import { keyOf } from './names.ts'
 import { cancelTimer, type QueueTimer, send, startTimer } from './trace.ts'
@@ -60,6 +61,8 @@ const messageIds = (messages: readonly StoredMessage[]): readonly number[] => me
 const isWaiting = ({ holder }: StoredMessage) => holder === null
 const stateOf = (message: StoredMessage) => (isWaiting(message) ? 'visible' : 'hidden')
 
+const valuesOf = ({ received, holder }: StoredMessage): MessageValues => ({ received, holder })
+
 const step = ({ settings }: QueueContext, message: StoredMessage, event: MessageEvent) =>
   messageChart.step(message.id, stateOf(message), { message, settings }, event)
 
@@ -76,7 +79,7 @@ function deliver(queue: QueueContext, poll: Poll, isAfterWrite = false): Handler
   const { state, records } = step(queue, oldest, { type: 'offer' })
   if (state === 'deadLetter') {
     const update = { messages: replace(queue, oldest), setAside: [...queue.setAside, id] }
-    const effects = [save({ ...oldest, isSetAside: true }), ...records]
+    const effects = [save({ ...oldest, isSetAside: true }), ...withValues(records, valuesOf(oldest))]
     return inOrder(queue, { update, effects }, (latest) => deliver(latest, poll, true))
   }
   const { from, request } = poll
@@ -92,7 +95,7 @@ function deliver(queue: QueueContext, poll: Poll, isAfterWrite = false): Handler
       SYNC,
       cancelTimer('wait', from),
       send(from, { type: 'message', request, message: id, receipt, redelivered: receipt > 1, poison }),
-      ...records,
+      ...withValues(records, valuesOf(leased)),
     ],
   }
 }
@@ -113,16 +116,13 @@ function advance(queue: QueueContext, id: number, event: MessageEvent): HandlerR
   const message = queue.messages.find((entry) => entry.id === id)
   if (!message) return {}
   const { state, actions, records } = step(queue, message, event)
+  const after = state === 'visible' ? releaseLease(message) : message
+  const recorded = withValues(records, valuesOf(after))
   if (state === 'deleted')
-    return { update: { messages: replace(queue, message) }, effects: [...remove(message), ...records] }
+    return { update: { messages: replace(queue, message) }, effects: [...remove(message), ...recorded] }
   if (state !== stateOf(message))
-    return dispatch(
-      queue,
-      { messages: replace(queue, message, releaseLease(message)) },
-      cancelTimer('lease', id),
-      ...records,
-    )
-  return { effects: actions.includes('restartLease') ? [startLease(queue.settings, id), ...records] : records }
+    return dispatch(queue, { messages: replace(queue, message, after) }, cancelTimer('lease', id), ...recorded)
+  return { effects: actions.includes('restartLease') ? [startLease(queue.settings, id), ...recorded] : recorded }
 }
 
 function enqueue(queue: QueueContext, { from, message }: Received<SendRequest>): HandlerResult<QueueContext> {
@@ -132,7 +132,8 @@ function enqueue(queue: QueueContext, { from, message }: Received<SendRequest>):
   if (messages.some(({ id }) => id === call) || setAside.includes(call)) return { effects: [sent] }
   if (messages.filter(isWaiting).length >= settings.queueSize) return { effects: [send(from, { type: 'full', call })] }
   const entry = { id: call, poison: poison === true, received: 0, holder: null, isSetAside: false }
-  return dispatch(queue, { messages: [...messages, entry] }, save(entry), SYNC, sent, messageChart.start(call, call))
+  const started = withValues([messageChart.start(call, call)], valuesOf(entry))
+  return dispatch(queue, { messages: [...messages, entry] }, save(entry), SYNC, sent, ...started)
 }
 
 function start({ settings, disk }: NodeInput<QueueSettings>): QueueContext {
@@ -151,7 +152,9 @@ export const queueMachine = reducerMachine<QueueContext, Event, QueueSettings>({
   // The queue does not know how much of each lease was left before a crash, so it restarts them all.
   // Simplified: the end of a lease is not saved, so a message that was waiting for a redelivery is hidden again too.
   onStart: ({ settings, messages, setAside }) => [
-    ...messages.map((message) => messageChart.recover(message.id, stateOf(message))),
+    ...messages.flatMap((message) =>
+      withValues([messageChart.recover(message.id, stateOf(message))], valuesOf(message)),
+    ),
     ...setAside.map((id) => messageChart.recover(id, 'deadLetter')),
     ...messages.filter((entry) => !isWaiting(entry)).map(({ id }) => startLease(settings, id)),
   ],

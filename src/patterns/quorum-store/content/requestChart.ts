@@ -1,6 +1,6 @@
 // The words of the statechart of a request at its coordinator.
 import type { Instances } from '../../../pattern-api/role.ts'
-import { requestMachine } from '../protocol/requestMachine.ts'
+import { type RequestValues, requestMachine } from '../protocol/requestMachine.ts'
 
 const TIMEOUT = { en: 'the timeout expires', fr: 'le délai expire' }
 
@@ -12,6 +12,13 @@ export const requestInstances: Instances = {
     return kind === 'read'
       ? { en: `Read #${number}`, fr: `Lecture n° ${number}` }
       : { en: `Write #${number}`, fr: `Écriture n° ${number}` }
+  },
+  describeValues: ({ kind, replies, needed }: RequestValues) => {
+    const quorum = `${kind === 'read' ? 'R' : 'W'} = ${needed}`
+    return [
+      { en: `replies: ${replies}`, fr: `réponses : ${replies}` },
+      { en: `quorum: ${quorum}`, fr: `quorum : ${quorum}` },
+    ]
   },
   causes: { reply: ['WRITE_ACK', 'READ_RESPONSE'], repaired: ['REPAIR_ACK'] },
   states: {

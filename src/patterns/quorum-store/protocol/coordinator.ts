@@ -7,6 +7,7 @@
 import { hasSeen } from '../../../pattern-parts/algorithms/causalContext.ts'
 import { contextOfVersions, mergeVersions, type Versions } from '../../../pattern-parts/algorithms/versions.ts'
 import type { TimerFired } from '../../../pattern-parts/node/effects.ts'
+import { withValues } from '../../../pattern-parts/node/instances.ts'
 import { ownValue } from '../../../pattern-parts/node/records.ts'
 import { inOrder, reduceEach } from '../../../pattern-parts/node/reducerMachine.ts'
 import { timerEvent } from '../../../sim/node.ts'
@@ -16,7 +17,7 @@ import { afterSync, type ReplicaContext, type Request, type Result, storeKey, ve
 import { downtimeMs } from './heartbeats.ts'
 import type { Incoming, Put } from './messages.ts'
 import { repairStaleReplicas } from './repair.ts'
-import { type RequestAction, type RequestEvent, requestChart } from './requestMachine.ts'
+import { type RequestAction, type RequestEvent, type RequestValues, requestChart } from './requestMachine.ts'
 import { clockwise, preferenceList, rangeOf } from './ring.ts'
 import { cancelTimer, type Stored, send, startTimer } from './trace.ts'
 
@@ -31,6 +32,10 @@ const save = ({ requests }: ReplicaContext, request: Request): Result => ({
 })
 
 const instanceOf = ({ kind, id }: Request) => `${kind} ${id}`
+
+function valuesOf({ settings }: ReplicaContext, { kind, counted }: Request): RequestValues {
+  return { kind, replies: counted.length, needed: quorumSize(settings, kind) }
+}
 
 /** Starts to coordinate a client's request. A duplicate of an open request is ignored. */
 export function coordinate(context: ReplicaContext, event: Incoming<'PUT' | 'GET'>): Result {
@@ -54,7 +59,7 @@ export function coordinate(context: ReplicaContext, event: Incoming<'PUT' | 'GET
     message.type === 'PUT' ? openWrite(context, request, message) : save(context, request),
     {
       effects: [
-        requestChart.start(instanceOf(request), id),
+        ...withValues([requestChart.start(instanceOf(request), id)], valuesOf(context, request)),
         startTimer(replaceAfterMs, 'patience', id),
         startTimer(settings.requestTimeout, 'requestTimeout', id),
       ],
@@ -142,7 +147,7 @@ function advance(context: ReplicaContext, type: RequestEvent['type'], before: Re
   const { update = {}, effects = [] } = reduceEach(context, { requests }, actions, (current, action) =>
     perform(current, request, action),
   )
-  const result = { update, effects: [...effects, ...records] }
+  const result = { update, effects: [...effects, ...withValues(records, valuesOf(context, request))] }
   return actions.includes('respond')
     ? inOrder(context, result, (current) => advance(current, 'check', request))
     : result

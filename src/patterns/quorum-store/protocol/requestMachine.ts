@@ -14,6 +14,9 @@ interface RequestContext {
 /** `reply` is from a replica or its stand-in, and `repaired` confirms a read repair. `check` follows the client's answer. */
 export type RequestEvent = { readonly type: 'reply' | 'repaired' | 'check' | 'halfTimeout' | 'timeout' }
 
+/** `needed` is R for a read, and W for a write. */
+export type RequestValues = { readonly kind: Request['kind']; readonly replies: number; readonly needed: number }
+
 const ACTIONS = reducerActions('repair', 'respond', 'respondWithFailure', 'close')
 
 export type RequestAction = keyof typeof ACTIONS
@@ -63,7 +66,7 @@ export const requestMachine = setup({
     repairing: {
       on: {
         repaired: respondOnceRepaired,
-        reply: respondOnceRepaired,
+        reply: [respondOnceRepaired, {}],
         // The repair is extended to every replica that has turned out to be stale (Cassandra: maybeSendAdditionalWrites).
         halfTimeout: { actions: 'repair' },
         timeout: 'failed',

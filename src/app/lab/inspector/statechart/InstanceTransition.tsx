@@ -34,7 +34,7 @@ export function InstanceTransition(props: Props) {
   const wording = useWording()
   const { t, kind, previous, state } = change
   const cause = eventAt(recording().events, change.cause)
-  const target = state === null ? details.noState[kind === 'lost' ? 'lost' : 'crashed'] : titleOf(state)
+  const target = state === null ? details.noState[kind === 'forgotten' ? 'forgotten' : 'crashed'] : titleOf(state)
   const stays = previous === state && arrows.every(({ transitions }) => transitions.every(({ reenters }) => !reenters))
   const trigger = isOwnCause(props, cause)
     ? describeTrigger(cause, actionsOf(spec, role), pattern.messages, wording)

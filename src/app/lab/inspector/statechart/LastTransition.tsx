@@ -85,7 +85,7 @@ function describeGuards(
   if (!inferred) return []
   const guardTextOf = (id: number) => labeller.guard(transitions[id] as ChartTransition)
   // Of the eventless transitions, only a derived one can have words of its own, which then say it all.
-  const lacksWords = (id: number) => !transitions[id]?.hasOwnArrow
+  const lacksWords = (id: number) => !transitions[id]?.ownArrow
   const [triggered, ...others] = inferred.triggered
   const triggeredGuard = triggered === undefined || others.length > 0 ? '' : guardTextOf(triggered)
   return [

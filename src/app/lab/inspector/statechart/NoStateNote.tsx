@@ -7,7 +7,7 @@ export type NoStateReason = keyof DetailTexts['notes']
 /** Says why no state is lit. */
 export function NoStateNote({ reason }: { readonly reason: NoStateReason }) {
   return (
-    <span className={css.noStateNote} data-fault={reason === 'crashed' || reason === 'lost'}>
+    <span className={css.noStateNote} data-fault={reason === 'crashed'}>
       {useTexts(detailTexts).notes[reason]}
     </span>
   )
