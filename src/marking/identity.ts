@@ -64,12 +64,16 @@ function readChosen(cells: readonly string[]): ChosenIdentifier | null {
   const codes = keys.filter((key) => !isName(key)).map((code) => (isNumber(code) ? digitsOf(code) : code))
   const [nameKey = '', ...otherKeys] = listNameKeys(values.filter(isName).join(' '))
   const looseKeys = [nameKey, ...otherKeys].map((key) => [key, ...codes].join('\n'))
-  const isFormal = keys.some((key) => key.includes('@') || isFullNumber(key))
+  const isFormal = keys.some((key) => isAddress(key) || isFullNumber(key))
   return { key: keys.join('\n'), looseKeys, kind: isFormal ? 'formal' : codes.length > 0 ? 'other' : 'words', values }
 }
 
+export function isAddress(value: string): boolean {
+  return value.includes('@')
+}
+
 export function isNumber(value: string): boolean {
-  return !value.includes('@') && /\d/.test(value)
+  return !isAddress(value) && /\d/.test(value)
 }
 
 /** False for a form's count of its responses, and for a login such as "areed2". */

@@ -6,6 +6,7 @@ import {
   chosenKeysOf,
   digitsOf,
   type Identity,
+  isAddress,
   isFullNumber,
   isNumber,
   listByKey,
@@ -45,9 +46,16 @@ export function splitByName(person: Person): Person[] {
   )
 }
 
-/** Whether only a chosen name joins two rows that their student numbers tell apart. */
+/** Whether only a chosen name joins two rows that differ in their student numbers, or in both spelling and identifiers. */
 function areNamesakes(a: Identity, b: Identity): boolean {
-  return a.chosen?.kind === 'words' && numbersDiffer(a, b, isFullNumber) && !sharesIdentifier(a, b, () => true)
+  if (a.chosen?.kind !== 'words' || sharesIdentifier(a, b, () => true)) return false
+  const spellingOf = ({ name }: Identity) => name.toLowerCase().replace(/\s/g, '')
+  return numbersDiffer(a, b) || (identifiersDiffer(a, b) && spellingOf(a) !== spellingOf(b))
+}
+
+/** A student may have a second address or mistype their number, so it takes both to tell one name's rows apart. */
+export function areToldApart(a: Identity, b: Identity): boolean {
+  return identifiersDiffer(a, b, isAddress) && numbersDiffer(a, b)
 }
 
 /** Whether a row that was not joined to a person may be theirs after all, with a typing mistake or a second address. */
@@ -56,13 +64,15 @@ export function isLookalike(person: Person, b: Identity): boolean {
     // The teacher who chose both a shared number and the name has told two names apart. Another pair of rows may have been
     // the reason for that choice, so a misspelling or a nickname is still compared.
     const settled = a.chosen && b.chosen && !areRelated(a.words, b.words) ? a.chosen.values : []
-    if (!identifiersDiffer(a, b) && areJoined(a, b, settled)) return true
+    const hasOneAddress = a.name !== '' && b.name !== '' && sharesIdentifier(a, b, isAddress)
+    const differ = hasOneAddress ? identifiersDiffer(a, b, isAddress) : identifiersDiffer(a, b)
+    if (!differ && areJoined(a, b, settled)) return true
     if (sharesIdentifier(a, b, () => true) && haveOneName(a, b)) return true
     // A word in place of a number or an address, such as "unknown", tells nobody apart.
     const kinds = [a.chosen?.kind, b.chosen?.kind]
     const hasPlaceholder = kinds.includes('words') && kinds.includes('formal')
     if (a.chosen && b.chosen && !hasPlaceholder) return overlap(a.chosen.looseKeys, b.chosen.looseKeys)
-    return overlap(a.nameKeys, b.nameKeys) && (a.isChosen || !numbersDiffer(a, b))
+    return overlap(a.nameKeys, b.nameKeys) && (a.isChosen || !areToldApart(a, b))
   })
 }
 
@@ -96,15 +106,17 @@ function areJoined(a: Identity, b: Identity, ignored: readonly string[] = []): b
 }
 
 /** A cell that one of the rows leaves blank is no difference. */
-function identifiersDiffer(a: Identity, b: Identity): boolean {
-  return a.identifiers.some((value, column) => value !== '' && ![value, ''].includes(b.identifiers[column] ?? ''))
-}
-
-/** A student can have two addresses, but only one number. */
-function numbersDiffer(a: Identity, b: Identity, counts = isNumber): boolean {
+function identifiersDiffer(a: Identity, b: Identity, counts = (value: string) => value !== ''): boolean {
   return a.identifiers.some((value, column) => {
     const other = b.identifiers[column] ?? ''
-    return value !== other && counts(value) && counts(other) && digitsOf(value) !== digitsOf(other)
+    return value !== other && counts(value) && counts(other)
+  })
+}
+
+function numbersDiffer(a: Identity, b: Identity): boolean {
+  return a.identifiers.some((value, column) => {
+    const other = b.identifiers[column] ?? ''
+    return value !== other && isFullNumber(value) && isFullNumber(other) && digitsOf(value) !== digitsOf(other)
   })
 }
 

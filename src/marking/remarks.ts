@@ -28,7 +28,7 @@ export function describeOtherRows(student: Student, items: readonly string[], sc
   const names = listNames(student)
   const remarks: texts.Advice[] = []
   if (sameStudent && hasNamesakes(student))
-    remarks.push(advise(texts.namesakesIn(sameStudent.rows), texts.chooseNumber))
+    remarks.push(advise(texts.namesakesIn(sameStudent.rows), texts.chooseNumberOrAddress))
   else if (sameStudent && names.length > 1)
     remarks.push(advise(texts.severalNamesIn(sameStudent.rows, names), texts.addNameToIdentifier))
   else if (sameStudent) remarks.push(texts.sameStudentIn(sameStudent.rows))

@@ -55,7 +55,7 @@ export function listNames({ sameStudent }: Student): string[] {
   return sameStudent?.rowsByName.map(longestIn) ?? []
 }
 
-/** Whether a chosen name has joined rows that their student numbers tell apart. */
+/** Whether a chosen name has joined rows that their identifiers tell apart. */
 export function hasNamesakes(student: Student): boolean {
   const names = listNames(student)
   return new Set(names.map(keyOfName)).size < names.length

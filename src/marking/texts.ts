@@ -315,14 +315,14 @@ export const addNameToIdentifier: Advice = {
 export function namesakesIn(rows: readonly { readonly row: number }[]): LocalizedText {
   const { en, fr } = listRows(rows.map(({ row }) => row))
   return {
-    en: `The same name appears with different student numbers in ${en}, which are marked together.`,
-    fr: `Le même nom figure avec des numéros d’étudiant différents aux ${fr}, qui sont notées ensemble.`,
+    en: `The same name, or a similar one, appears with different identifiers in ${en}, which are marked together.`,
+    fr: `Le même nom, ou un nom proche, figure avec des identifiants différents aux ${fr}, qui sont notées ensemble.`,
   }
 }
 
-export const chooseNumber: Advice = {
-  en: 'If this is one student, enter the points where a mark is empty. Otherwise, choose the student number as the identifier.',
-  fr: 'S’il s’agit d’un seul étudiant, saisissez les points là où la note est vide. Sinon, choisissez le numéro d’étudiant comme identifiant.',
+export const chooseNumberOrAddress: Advice = {
+  en: 'If this is one student, enter the points where a mark is empty. Otherwise, choose the student number or the address as the identifier.',
+  fr: 'S’il s’agit d’un seul étudiant, saisissez les points là où la note est vide. Sinon, choisissez le numéro d’étudiant ou l’adresse comme identifiant.',
   choice: 'id',
 }
 

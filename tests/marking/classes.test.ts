@@ -208,11 +208,11 @@ describe.each([[[]], [['Name']], [['Email']], [['Student number']], [['Student n
       await fc.assert(property, runs)
     })
 
-    test('a student has two different marks only if two numbers, or two chosen values, tell their rows apart', async () => {
-      const column = ids.includes('Email') ? 'email' : 'number'
+    test('a student has two different marks only if two chosen values, or both two addresses and two numbers, tell their rows apart', async () => {
+      const columns = ids.length === 0 ? (['email', 'number'] as const) : ([ids.includes('Email') ? 'email' : 'number'] as const)
       const identifies = (value: string) => !['', '2.03E+07'].includes(value)
       const areToldApart = (a: Row, b: Row) =>
-        String(ids) !== 'Name' && a[column] !== b[column] && identifies(a[column]) && identifies(b[column])
+        String(ids) !== 'Name' && columns.every((column) => a[column] !== b[column] && identifies(a[column]) && identifies(b[column]))
       const property = fc.property(mistakenClass, async (drawn) => {
         const marks = marksOf(await markForm(drawn), drawn, true)
         const rows = drawn.rows.map((row, index) => ({ ...row, marks: marks[index] ?? [] }))

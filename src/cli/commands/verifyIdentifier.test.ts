@@ -58,9 +58,9 @@ test('such rows say so in every output, even if their marks agree', async () => 
   expect(students.at(-1)?.remarks).toEqual([])
 })
 
-test('that remark names five rows at most, and none that a student number tells apart', async () => {
-  const numbers = ['101', '102', '', '', '', '', '', '']
-  const file = csvFormatRows([['Name', 'Student number', 'Link'], ...numbers.map((number) => ['Ann', number, START])])
+test('that remark names five rows at most, and none that both an address and a number tell apart', async () => {
+  const others = Array(6).fill('Ann;;;failed')
+  const file = table('Name;Email;Student number;Link', 'Ann;a@x.test;2101;', 'Ann;b@x.test;2102;', ...others)
   expect((await runCommand(COMMAND, { in: file })).out).toMatch(/^ +2 +Ann +The same .*\(rows 4, 5, 6, 7, 8, …\)/m)
 })
 
@@ -153,6 +153,11 @@ test('a number under two names says what to do, and choosing the name too gives 
 test.each([
   ['a nickname with the same address', 'Name', ['Dan;d@x.test;;solved', 'Daniel Smith;d@x.test;;failed']],
   ['a mistyped number with the same address', 'C', ['Dan;d@x.test;101;solved', 'Dan;d@x.test;110;failed']],
+  [
+    'a nickname and a mistyped number with the same address',
+    'C',
+    ['Tom Vale;t@x.test;2132;solved', 'Thomas Vale;t@x.test;2123;failed'],
+  ],
   ['a second address with the same number', 'Email', ['Dan;d@x.test;101;solved', 'Dan;e@x.test;101;failed']],
   ['an initial with the same number', 'C --id Name', ['Dan Roy;;101;solved', 'D. Roy;;101;failed']],
   ['a nickname with the same number', 'C --id Name', ['Daniel Roy;;101;solved', 'Dan;;101;failed']],
@@ -184,6 +189,34 @@ test('the name does not hide namesakes whose numbers differ, unless they share a
   expect((await runCommand(`${COMMAND} --id Name`, { in: noAddresses })).out).toContain('choose the student number')
   expect(await listTotals(noAddresses, '--id B')).toEqual(['Wei Li (2101) = 1', 'Wei Li (2102) = 0'])
 })
+
+test.each([
+  ['Nguyễn Văn Hưng', 'Nguyễn Văn Hùng'],
+  ['Yang Li', 'Li Yang'],
+])('the name does not hide %s and %s, if their addresses differ', async (first, second) => {
+  const withAddress = (address: string) =>
+    table('Email;Your name;Link', `a@x.test;${first};`, `${address};${second};solved`)
+  const file = withAddress('b@x.test')
+  expect(await listTotals(file, '--id B')).toEqual([`${first} (a@x.test) / ${second} (b@x.test) = `])
+  expect((await runCommand(`${COMMAND} --id B`, { in: file })).out).toMatch(/different identifiers.*or the address/)
+  expect(await listTotals(file, '--id A')).toEqual([`${first} (a@x.test) = 0`, `${second} (b@x.test) = 1`])
+  for (const address of ['a@x.test', ''])
+    expect(await listTotals(withAddress(address), '--id B')).toEqual([`${first} = 1`])
+})
+
+test('the name joins two addresses, if it differs only in case and spaces', async () => {
+  const file = table('Name;Email;Link', 'Jean - Luc Roy;a@x.test;solved', 'jean-luc ROY;b@x.test;')
+  expect(await listTotals(file, '--id Name')).toEqual(['Jean - Luc Roy = 1'])
+})
+
+test.each(['Student number', 'ID'])(
+  'one name with two values of “%s” is compared, until that is chosen',
+  async (id) => {
+    const file = table(`Name;${id};Link`, 'Ann Reed;s2100111;failed', 'Ann Reed;2100111;solved')
+    expect(await listTotals(file)).toEqual(['Ann Reed (s2100111) = ', 'Ann Reed (2100111) = '])
+    expect(await listTotals(file, '--id B')).toEqual(['Ann Reed (s2100111) = 0', 'Ann Reed (2100111) = 1'])
+  },
+)
 
 test.each([
   [

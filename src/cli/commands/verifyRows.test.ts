@@ -75,12 +75,44 @@ test.each([
 })
 
 test.each([
-  ['tells apart two students with one tutor', [`Ann Lee; t@x.test; 1; ${FIRST}`, 'Bob Lee; t@x.test; 2; '], '10 00'],
+  [
+    'does not tell apart two names with one address',
+    [`Ann Lee; t@x.test; 1; ${FIRST}`, 'Bob Lee; t@x.test; 2; '],
+    '10 ?0',
+  ],
+  [
+    'may be mistyped beside a nickname',
+    [`Tom Vale; t@x.test; 2132; ${FAILED}`, `Thomas Vale; t@x.test; 2123; ${FIRST}`],
+    '?0 ?0',
+  ],
+  [
+    'tells apart rows that have one address and no name',
+    [`; t@x.test; 2101; ${FIRST}`, `; t@x.test; 2102; ${FAILED}`],
+    '10 00',
+  ],
   ['keeps similar names from merging', [`Li Yang; t@x.test; 1; ${FIRST}`, 'Yang Li; t@x.test; 2; '], '10 ?0'],
   ['keeps namesakes from merging', [`Wei Wang; n/a; 1; ${FIRST}`, 'Wei Wang; n/a; 2; '], '10 ?0'],
-  ['tells apart namesakes with no address', [`Wei Wang; ; 1; ${FIRST}`, `Wei Wang; ; 2; ${FAILED}`], '10 00'],
-  ['tells apart namesakes with two addresses', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; b@x.test; 2; ${FAILED}`], '10 00'],
-  ['is compared without its leading zero', [`Ann; ; 01; ${FIRST}`, `Ann; ; 1; ${FAILED}`], '?0 ?0'],
+  [
+    'does not tell apart namesakes with no address',
+    [`Wei Wang; ; 2101; ${FIRST}`, `Wei Wang; ; 2102; ${FAILED}`],
+    '?0 ?0',
+  ],
+  ['may be typed with a prefix', [`Ann Reed; ; s2100111; ${FAILED}`, `Ann Reed; ; 2100111; ${FIRST}`], '?0 ?0'],
+  [
+    'that may count the responses tells nobody apart',
+    [`Ann; a@x.test; 1; ${FIRST}`, `Ann; b@x.test; 2; ${FAILED}`],
+    '?0 ?0',
+  ],
+  [
+    'tells apart namesakes with two addresses',
+    [`Ann; a@x.test; 2101; ${FIRST}`, `Ann; b@x.test; 2102; ${FAILED}`],
+    '10 00',
+  ],
+  [
+    'is compared without its leading zero',
+    [`Ann; a@x.test; 02101; ${FIRST}`, `Ann; b@x.test; 2101; ${FAILED}`],
+    '?0 ?0',
+  ],
   ['gives away a second address', [`Ann; a@x.test; 1; ${FIRST}`, `Ann; b@x.test; 1; ${SECOND}`], '1? ?1'],
   ['is enough without an address', [`Gil Orr; g@x.test; 1; ${FIRST}`, `Orr Gil; ; 1; ${SECOND}`], '11 11'],
   ['does not merge two names', [`Gil Orr; g@x.test; 1; ${FIRST}`, `Hal Poe; ; 1; ${SECOND}`], '1? ?1'],
@@ -107,6 +139,11 @@ test.each([
     [`Ann; ; none; ${FIRST}`, `Bob; b@x.test; none; ${FAILED}`],
     '10 00',
   ],
+  [
+    'tells apart two students whose first is a tutor’s',
+    [`Ann; t@x.test; a@x.test; ${FIRST}`, `Bob; t@x.test; b@x.test; ${FAILED}`],
+    '10 00',
+  ],
   ['gives away a second address', [`Ann; a@x.test; c@x.test; ${FIRST}`, `Ann; b@x.test; c@x.test; ${SECOND}`], '1? ?1'],
   [
     'identifies a student if the first is a tutor’s',
@@ -126,7 +163,7 @@ test.each([
 test.each([
   ['Start time', '11 11 1? ?1'],
   ['Heure de début', '11 11 1? ?1'],
-  ['Group', '1? ?1 10 01'],
+  ['Group', '1? ?1 1? ?1'],
 ])('an ID before “%s” gives the marks %s: only Microsoft Forms numbers its responses', async (heading, marks) => {
   const file = csvFormatRows([
     ['ID', heading, 'Email', 'Name', 'Link'],
