@@ -2,7 +2,7 @@
 // weights, and never applies unnoticed to an answer that the teacher has not seen.
 import { COMMENT, hashAnswer, listUnread } from './hashAnswer.ts'
 import type { Points } from './points.ts'
-import { rowsOf, type Student } from './student.ts'
+import type { Student } from './student.ts'
 
 /** The state of things when an entry was made. */
 export interface Basis {
@@ -12,7 +12,7 @@ export interface Basis {
   readonly answer: string
   /** Moodle's date of the submission, or '' if it was not known. */
   readonly submittedAt: string
-  /** The key of the row in which it was typed, if that has another name. It counts only while the two are joined. */
+  /** The key of the row in which it was typed, if that has another name or came first. It counts only while the two are joined. */
   readonly typedIn?: string
 }
 
@@ -33,14 +33,16 @@ export type Entries = Partial<Pick<Adjustment, 'points' | 'comment'>>
 
 export const NO_ADJUSTMENT: Adjustment = { points: {}, comment: '' }
 
-export function storedAdjustmentOf({ keys }: Pick<Student, 'keys'>, adjustments: Adjustments): Adjustment {
+type Row = Pick<Student, 'keys'>
+
+export function storedAdjustmentOf({ keys }: Row, adjustments: Adjustments): Adjustment {
   return keys.map((key) => adjustments[key]).find(Boolean) ?? NO_ADJUSTMENT
 }
 
-/** Returns what counts of the entries in one of a student's rows. */
-export function adjustmentInRow(row: Student, student: Student, adjustments: Adjustments): Adjustment {
+/** Returns what counts of the entries in a row. `joined` are all the rows of its student. */
+export function adjustmentInRow(row: Row, joined: readonly Row[], adjustments: Adjustments): Adjustment {
   const stored = storedAdjustmentOf(row, adjustments)
-  const isJoined = (key: string) => rowsOf(student).some(({ keys }) => keys.includes(key))
+  const isJoined = (key: string) => joined.some(({ keys }) => keys.includes(key))
   const foreign = Object.entries(stored.bases ?? {}).filter(([, { typedIn }]) => typedIn && !isJoined(typedIn))
   return foreign.length > 0
     ? clearEntries(
@@ -68,11 +70,16 @@ export function enter(
   }
 }
 
+/** Returns the parts, and `COMMENT`, whose entries are not blank. */
+export function listEntered({ points, comment }: Adjustment): string[] {
+  return Object.entries({ ...points, [COMMENT]: comment }).flatMap(([id, text]) => (text.trim() ? [id] : []))
+}
+
 /** Returns the parts, and `COMMENT`, whose entries were made for an earlier answer. */
-export function findOutdated({ points, comment, bases = {} }: Adjustment, student: Student): string[] {
-  const entries: Adjustment['points'] = { ...points, [COMMENT]: comment }
-  return Object.entries(bases)
-    .filter(([id, basis]) => entries[id]?.trim() && hasChanged(student, id, basis))
+export function findOutdated(adjustment: Adjustment, student: Student): string[] {
+  const entered = listEntered(adjustment)
+  return Object.entries(adjustment.bases ?? {})
+    .filter(([id, basis]) => entered.includes(id) && hasChanged(student, id, basis))
     .map(([id]) => id)
 }
 

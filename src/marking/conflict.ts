@@ -27,7 +27,7 @@ interface Entry {
 
 /** Returns a student's conflicts, by part. */
 export function findConflicts(student: Student, adjustments: Adjustments): Record<string, Conflict> {
-  const entriesIn = (row: Student, owner: Student) => listEntries(row, adjustmentInRow(row, owner, adjustments))
+  const entriesIn = (row: Student, owner: Student) => listEntries(row, adjustmentInRow(row, rowsOf(owner), adjustments))
   const own = rowsOf(student).flatMap((row) => entriesIn(row, student))
   const adjusted = student.lookalikes?.filter(({ keys }) => keys.some((key) => key in adjustments)) ?? []
   const others = adjusted.flatMap((row) => entriesIn(row, row))

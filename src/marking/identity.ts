@@ -126,8 +126,8 @@ export function chosenKeysOf({ chosen }: Identity): string[] {
   return chosen ? [`chosen ${chosen.key}`] : []
 }
 
-export function listByKey(rows: readonly Identity[], keysOf: (row: Identity) => string[]): Map<string, Identity[]> {
-  const lists = new Map<string, Identity[]>()
+export function listByKey<Row>(rows: readonly Row[], keysOf: (row: Row) => string[]): Map<string, Row[]> {
+  const lists = new Map<string, Row[]>()
   for (const row of rows)
     for (const key of keysOf(row)) {
       const list = lists.get(key) ?? []

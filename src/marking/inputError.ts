@@ -8,3 +8,9 @@ export class InputError extends Error {
     this.text = text
   }
 }
+
+/** For a promise's `catch`. Any other error is thrown again. */
+export function nullIfRefused(error: unknown): null {
+  if (error instanceof InputError) return null
+  throw error
+}

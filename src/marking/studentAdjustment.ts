@@ -45,7 +45,7 @@ export function enterForStudent(
 }
 
 export function adjustmentOf(student: Student, adjustments: Adjustments): StudentAdjustment {
-  const stored = rowsOf(student).map((row) => adjustmentInRow(row, student, adjustments))
+  const stored = rowsOf(student).map((row) => adjustmentInRow(row, rowsOf(student), adjustments))
   const conflicts = findConflicts(student, adjustments)
   // The entries that remain for a part are all the same share of it, so any of them will do.
   const agreed = stored.flatMap(({ points, bases }) =>
@@ -59,7 +59,7 @@ export function adjustmentOf(student: Student, adjustments: Adjustments): Studen
     comment: [...new Set(stored.map(({ comment }) => comment))].filter((comment) => comment !== '').join('\n\n'),
     bases: Object.fromEntries(agreed.flatMap(({ id, basis }) => (basis ? [[id, basis]] : []))),
     conflicts,
-    outdated: rowsOf(student).flatMap((row) => findOutdated(adjustmentInRow(row, student, adjustments), row)),
+    outdated: rowsOf(student).flatMap((row) => findOutdated(adjustmentInRow(row, rowsOf(student), adjustments), row)),
     ...(replacedGrade && { replacedGrade }),
   }
 }

@@ -344,8 +344,8 @@ export const chooseIdentifier: Advice = {
 }
 
 export const correctFile: LocalizedText = {
-  en: 'Enter the points where a mark is empty. To join these rows instead, give them the same identifier in your file before you enter any points.',
-  fr: 'Saisissez les points là où la note est vide. Pour réunir plutôt ces lignes, donnez-leur le même identifiant dans votre fichier, avant toute saisie.',
+  en: 'Enter the points where a mark is empty. To join these rows instead, give them the same identifier in your file.',
+  fr: 'Saisissez les points là où la note est vide. Pour réunir plutôt ces lignes, donnez-leur le même identifiant dans votre fichier.',
 }
 
 export const noUsableIdentifier: LocalizedText = {
@@ -445,8 +445,8 @@ export const damagedArchive: LocalizedText = {
 }
 
 export const unreadableFile: LocalizedText = {
-  en: 'This file could not be read. If it is a folder, open it with “Choose a folder”.',
-  fr: 'Ce fichier n’a pas pu être lu. S’il s’agit d’un dossier, ouvrez-le avec « Choisir un dossier ».',
+  en: 'This file could not be read. If it is a folder, use “Choose a folder” or “Update from a folder”.',
+  fr: 'Ce fichier n’a pas pu être lu. S’il s’agit d’un dossier, utilisez « Choisir un dossier » ou « Actualiser avec un dossier ».',
 }
 
 export function tooManyRows(limit: number): LocalizedText {
@@ -522,6 +522,11 @@ export const worksheetAlone: Advice = {
   en: 'Moodle’s worksheet leaves out attached files, so missing answers get no mark. Add the ZIP archive from “Download all submissions”, or say that there are no attachments.',
   fr: 'Le formulaire de Moodle omet les fichiers joints : les réponses manquantes restent donc sans note. Ajoutez l’archive ZIP de « Télécharger tous les travaux remis », ou indiquez qu’il n’y a aucun fichier joint.',
   choice: 'no-attachments',
+}
+
+export const otherClass: LocalizedText = {
+  en: 'This is another class: it has none of the rows of the open one. To mark it, close the open file first.',
+  fr: 'Il s’agit d’une autre classe : aucune ligne de la classe ouverte n’y figure. Pour la corriger, fermez d’abord le fichier ouvert.',
 }
 
 export const otherWorksheet: LocalizedText = {

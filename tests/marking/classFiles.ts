@@ -1,6 +1,7 @@
 // Writes a class as the files that a teacher receives. Each format lists the students in the order of the rows.
 import { csvFormatRows } from 'd3-dsv'
-import { buildArchive, buildWorkbook, type Cell } from '../tools/workbook.ts'
+import { type ClassSource, toClassSource } from '../../src/marking/reading/classSource.ts'
+import { buildArchive, buildWorkbook, type Cell, toInputFile } from '../tools/workbook.ts'
 import type { Class, Entry, Row } from './randomClass.ts'
 
 export type Files = Readonly<Record<string, string | Uint8Array>>
@@ -116,3 +117,9 @@ export const FORMATS = {
   'a folder': (drawn) => ({ 'class.zip': folder(drawn) }),
   'Moodle’s two downloads': moodle,
 } satisfies Record<string, (drawn: Class) => Files>
+
+export type Format = keyof typeof FORMATS
+
+export function toSource(drawn: Class, format: Format): Promise<ClassSource> {
+  return toClassSource(Object.entries(FORMATS[format](drawn)).map(([name, content]) => toInputFile(name, content)))
+}

@@ -2,22 +2,16 @@
 // @module-tag long
 import { csvParseRows } from 'd3-dsv'
 import * as fc from 'fast-check'
-import { afterAll, describe, expect, test } from 'vitest'
-import { createGraderPool } from '../../src/cli/threads/graders.ts'
+import { describe, expect, test } from 'vitest'
 import type { Adjustments } from '../../src/marking/adjustment.ts'
-import type { LinkResult } from '../../src/marking/linkResult.ts'
-import { markClass } from '../../src/marking/marks.ts'
 import { namesAndMarksAsCsv } from '../../src/marking/marksAsCsv.ts'
 import { countedMarkOf } from '../../src/marking/missing.ts'
-import { readClass, toClassSource } from '../../src/marking/reading/classSource.ts'
 import { scoreOf } from '../../src/marking/score.ts'
 import type { Student } from '../../src/marking/student.ts'
 import { adjustmentOf, enterForStudent } from '../../src/marking/studentAdjustment.ts'
-import { type LinkJob, verifyLink } from '../../src/marking/verifyLink.ts'
-import type { Grade } from '../../src/runs/grading/gradeResult.ts'
 import { sampleSize } from '../tools/level.ts'
-import { toInputFile } from '../tools/workbook.ts'
-import { FORMATS } from './classFiles.ts'
+import { FORMATS, type Format, toSource } from './classFiles.ts'
+import { markSource } from './markSource.ts'
 import {
   type Class,
   knownMarks,
@@ -30,34 +24,14 @@ import {
   withSeveralRows,
 } from './randomClass.ts'
 
-type Format = keyof typeof FORMATS
 type Table = (number | null)[][]
 
-// The classes share a few answers, and each is judged only once.
-const knownGrades = new Map<string, Grade>()
-const knownResults = new Map<string, Promise<LinkResult>>()
-
-const graders = createGraderPool()
-afterAll(() => graders.close())
-
-function verifyOnce(job: LinkJob): Promise<LinkResult> {
-  const key = JSON.stringify(job)
-  const result = knownResults.get(key) ?? verifyLink(job)
-  knownResults.set(key, result)
-  return result
-}
-
 async function markRows(drawn: Class, format: Format, ids: readonly string[] = []): Promise<readonly Student[]> {
-  const assigned = drawn.items.map(({ id }) => id)
-  const inputs = Object.entries(FORMATS[format](drawn)).map(([name, content]) => toInputFile(name, content))
-  const { submissions } = await readClass(await toClassSource(inputs), { ids }, assigned)
-  const { students } = await markClass(submissions, {
-    assigned,
-    knownGrades,
-    startWorkers: () => ({ run: verifyOnce, close: () => {} }),
-    startGraders: () => ({ ...graders, close: () => {} }),
-  })
-  return students
+  return markSource(
+    await toSource(drawn, format),
+    { ids },
+    drawn.items.map(({ id }) => id),
+  )
 }
 
 /** Returns the marks of each row, by default and once missing answers count as 0. */
@@ -209,10 +183,12 @@ describe.each([[[]], [['Name']], [['Email']], [['Student number']], [['Student n
     })
 
     test('a student has two different marks only if two chosen values, or both two addresses and two numbers, tell their rows apart', async () => {
-      const columns = ids.length === 0 ? (['email', 'number'] as const) : ([ids.includes('Email') ? 'email' : 'number'] as const)
+      const columns =
+        ids.length === 0 ? (['email', 'number'] as const) : ([ids.includes('Email') ? 'email' : 'number'] as const)
       const identifies = (value: string) => !['', '2.03E+07'].includes(value)
       const areToldApart = (a: Row, b: Row) =>
-        String(ids) !== 'Name' && columns.every((column) => a[column] !== b[column] && identifies(a[column]) && identifies(b[column]))
+        String(ids) !== 'Name' &&
+        columns.every((column) => a[column] !== b[column] && identifies(a[column]) && identifies(b[column]))
       const property = fc.property(mistakenClass, async (drawn) => {
         const marks = marksOf(await markForm(drawn), drawn, true)
         const rows = drawn.rows.map((row, index) => ({ ...row, marks: marks[index] ?? [] }))

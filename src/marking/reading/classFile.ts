@@ -93,9 +93,14 @@ async function fromWorkbook(file: NamedBytes, choice: FileChoice): Promise<Class
   ]
   const submissions = parsed.submissions.map((submission) => ({
     ...submission,
-    keys: submission.keys.map((key) => key.replace(/^(?=row|line)/, () => `sheet ${chosen.name} `)),
+    keys: submission.keys.map((key) => key.replace(/^(?=row|line)/, () => keyPrefixOf(chosen.name))),
   }))
   return { ...parsed, submissions, warnings, sheet: chosen.name, sheets }
+}
+
+/** Starts the keys of a sheet's rows. */
+export function keyPrefixOf(sheet: string): string {
+  return `sheet ${sheet} `
 }
 
 async function listAttemptedSheets(sheets: readonly Sheet[]): Promise<readonly Sheet[]> {

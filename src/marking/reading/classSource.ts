@@ -69,11 +69,10 @@ export async function readClass(
   if (!folder) throw new InputError(texts.noSubmissions)
   const { folders, warnings } = await readFolder(folder, assigned)
   if (!file) {
-    const isFromMoodle = folder.files.some(({ path }) => isMoodlePath(path))
     return {
       ...NO_TABLE,
       submissions: folders.map(({ submission }) => submission),
-      warnings: [...warnings, isFromMoodle ? texts.zipAlone : texts.namesFromFolders],
+      warnings: [...warnings, isFromMoodle({ folder }, null) ? texts.zipAlone : texts.namesFromFolders],
     }
   }
   if (!worksheet) throw new InputError(texts.notAWorksheet)
@@ -81,18 +80,23 @@ export async function readClass(
   return { ...file, submissions: joined.submissions, warnings: [...file.warnings, ...warnings, ...joined.warnings] }
 }
 
+/** Whether a class has one of Moodle's two downloads. `file` is what was read from the source. */
+export function isFromMoodle({ folder }: ClassSource, file: ClassFile | null): boolean {
+  return isWorksheet(file?.table?.columns ?? []) || (folder?.files.some(({ path }) => isMoodlePath(path)) ?? false)
+}
+
 async function readFolder(
   { files }: Folder,
   assigned: readonly string[] | null,
 ): Promise<{ readonly folders: readonly FolderSubmission[]; readonly warnings: readonly texts.Advice[] }> {
   const others = files.map(({ path }) => path).filter((path) => !isMoodlePath(path))
-  const isFromMoodle = others.length < files.length
+  const hasMoodlePaths = others.length < files.length
   // Google Forms downloads its table in an archive.
-  if (!isFromMoodle && others.some((path) => TABLE_FILE.test(path))) throw new InputError(texts.tableInFolder)
-  if (!isFromMoodle && files.every(({ bytes }) => bytes === null))
+  if (!hasMoodlePaths && others.some((path) => TABLE_FILE.test(path))) throw new InputError(texts.tableInFolder)
+  if (!hasMoodlePaths && files.every(({ bytes }) => bytes === null))
     throw new InputError(files.some(({ isDamaged }) => isDamaged) ? texts.damagedArchive : texts.noAnswersInFolder)
   const folders: FolderSubmission[] = []
   for (const folder of sortByStudent(files))
     folders.push({ folder, submission: await readStudentFiles(folder, folders.length + 1, assigned) })
-  return { folders, warnings: isFromMoodle && others.length > 0 ? [texts.filesOfNoStudent(others)] : [] }
+  return { folders, warnings: hasMoodlePaths && others.length > 0 ? [texts.filesOfNoStudent(others)] : [] }
 }

@@ -62,7 +62,8 @@ export interface Submission {
   readonly doubts: readonly Doubt[]
   /**
    * Identifies the student across readings, so that the teacher's entries stay with them when a worksheet is added or
-   * replaced. There is a key for their row and one for their folder, in that order.
+   * replaced. There is a key for their row and one for their folder, in that order. Outside Moodle's files, a row's key is
+   * only its position, and an update gives its entries the new one.
    */
   readonly keys: readonly string[]
 }

@@ -195,6 +195,60 @@ test('a teacher says which rows are one student, keeps their entries, and gets o
   expect(await totals()).toEqual(expect.arrayContaining(['Ada King,0.75', 'Eve Hart,0.9', 'Fay Lin,']))
 })
 
+test('a newer export keeps the marking, and asks before anything is lost', async ({ page }) => {
+  const failure = `${CHALLENGE}&do=crash+n1+at+1s&end`
+  const form = (...rows: string[][]) => csvFormatRows([['Name', 'Email', 'Link'], ...rows])
+  const ada = ['Ada King', 'ada@example.edu', SOLUTION]
+  const bob = ['Bob Kahn', 'bob@example.edu', SOLUTION]
+  const late = [
+    ['Cy Young', 'cy@example.edu', SOLUTION],
+    ['Bob Kahn', 'bob@example.edu', failure],
+  ]
+  const update = (text: string) => choose(page, 'Update from a file', [textFile('newer.csv', text)])
+  const question = page.getByRole('dialog', { name: 'Update the class?' })
+  const pointsOf = (name: string) => page.getByRole('textbox', { name: `Written explanation, ${name}` })
+  await page.goto('./#/marking')
+  await choose(page, 'Choose a file', [textFile('form.csv', form(ada, bob, ['Jhon', '', failure]))])
+  await tick(page, /two leaders/)
+  await page.getByRole('textbox', { name: 'Points for “Written explanation”' }).fill('4')
+  await pointsOf('Ada King').fill('4')
+  await pointsOf('Bob Kahn').fill('3')
+  await pointsOf('Jhon').fill('2')
+  await page.getByRole('button', { name: /^Adjust .* Bob Kahn/ }).click()
+  await page.getByRole('textbox', { name: /two leaders.*Bob Kahn/ }).fill('0.5')
+
+  await dropFile(page, 'late.csv', form(['Jhon', '', failure], ...late, bob, ada))
+  await expect(page.getByText('2 new rows, 0 changed, 0 removed, 3 unchanged.')).toBeVisible()
+  await expect(page.getByRole('row', { name: /^Ada King/ })).toContainText('5 / 5')
+  await expect(pointsOf('Cy Young')).toHaveValue('')
+  await page
+    .getByRole('row', { name: /^Bob Kahn Row 4/ })
+    .getByRole('button', { name: 'Keep my marking' })
+    .click()
+  await expect(page.getByRole('row', { name: /^Bob Kahn Row 5/ })).toContainText('3.5 / 5')
+
+  const corrected = form(ada, bob, ...late, ['John', '', failure])
+  await update(corrected)
+  await expect(question).toContainText(/Jhon \(Row 2\).*will be deleted/)
+  await audit(page, 'update')
+  await question.getByRole('button', { name: 'Cancel' }).click()
+  await expect(pointsOf('Jhon')).toHaveValue('2')
+  await update(corrected)
+  await tick(page, /^Move my entries to John/)
+  await question.getByRole('button', { name: 'Update', exact: true }).click()
+  await expect(page.getByText('0 new rows, 1 changed, 0 removed, 4 unchanged.')).toBeVisible()
+  await expect(pointsOf('John')).toHaveValue('2')
+
+  await update(form(['Eve Hart', 'eve@example.edu', SOLUTION]))
+  await expect(page.getByRole('alert')).toContainText('another class')
+  await update(form(['Ada King', 'ada@example.edu', failure]))
+  await question.getByRole('button', { name: 'Open as another class' }).click()
+  const saved = await download(page, 'Save and continue')
+  await expect(page.getByRole('status').filter({ hasText: '1 row marked' })).toBeVisible()
+  await dropFile(page, 'saved.json', saved)
+  await expect(page.getByRole('row', { name: /^Bob Kahn Row 3/ })).toContainText('3.5 / 5')
+})
+
 test('a teacher adjusts marks, marks explanations and comments, and Moodle’s feedback is kept', async ({ page }) => {
   await page.goto('./#/marking')
   await choose(page, 'Choose a file', [ARCHIVE])
@@ -333,9 +387,9 @@ test('marking follows a new weight and a newer worksheet, and a resubmission is 
   await page.getByRole('textbox', { name: /^Points for .*two leaders/ }).fill('10')
   await expect(points).toHaveValue('5')
 
-  await choose(page, 'Update a Moodle file', [worksheet(SOLUTION, 50)])
+  await choose(page, 'Update from a file', [worksheet(SOLUTION, 50)])
   await expect(page.getByRole('alert')).toContainText('same Moodle assignment')
-  await choose(page, 'Update a Moodle file', [worksheet(SOLUTION)])
+  await choose(page, 'Update from a file', [worksheet(SOLUTION)])
   await expect(bob).toContainText(/changed after you marked it.*Mark by hand/)
   await expect(ada).toContainText('0 / 20')
   await audit(page, 'resubmission')
@@ -359,12 +413,12 @@ test('a newer worksheet needs a newer archive if a student has submitted since',
   await page.goto('./#/marking')
   await choose(page, 'Choose a file', [ARCHIVE, monday])
   await tick(page, /two leaders/)
-  await choose(page, 'Update a Moodle file', [friday])
+  await choose(page, 'Update from a file', [friday])
   await expect(page.getByRole('alert')).toContainText(/changed for Bob Kahn, so .* both files together/)
   await expect(bob).toContainText('Missing answer')
-  await choose(page, 'Update a Moodle file', [{ ...worksheet('lundi 4 janvier 2027, 09:30'), name: 'Again.csv' }])
+  await choose(page, 'Update from a file', [{ ...worksheet('lundi 4 janvier 2027, 09:30'), name: 'Again.csv' }])
   await expect(page.getByText('class.zip + Again.csv')).toBeVisible()
-  await choose(page, 'Update a Moodle file', [{ ...ARCHIVE, buffer: Buffer.from(buildArchive(newerFiles)) }, friday])
+  await choose(page, 'Update from a file', [{ ...ARCHIVE, buffer: Buffer.from(buildArchive(newerFiles)) }, friday])
   await expect(bob).toContainText('20 / 20')
 })
 

@@ -13,7 +13,7 @@ import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { ChooseButton } from './ChooseButton.tsx'
 import css from './MarkingPage.module.css'
 import { chooseInFile, declareNoAttachments, useMarking } from './markingStore.ts'
-import { addFiles } from './openFiles.ts'
+import { updateFromFiles } from './openFiles.ts'
 import { markingTexts } from './texts.ts'
 
 /** The columns on offer when no table was recognised. */
@@ -58,7 +58,7 @@ function Attachments() {
   return (
     <div className={css.question} data-settled={noAttachments}>
       <span>{texts.attachmentsUnknown}</span>
-      <ChooseButton onChoose={addFiles}>{texts.addArchive}</ChooseButton>
+      <ChooseButton onChoose={updateFromFiles}>{texts.addArchive}</ChooseButton>
       <Checkbox
         className={css.inline}
         label={texts.noAttachments}

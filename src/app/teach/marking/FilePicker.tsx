@@ -1,27 +1,25 @@
-// The open class's files, the progress of marking, and the buttons that open, save and close.
+// The open class's files, the progress of marking, and the buttons that open, update, save and close.
 import { useRef } from 'react'
 import { hasUnjudgedAnswer } from '../../../marking/doubts.ts'
-import { isWorksheet } from '../../../marking/reading/worksheet.ts'
+import { isFromMoodle } from '../../../marking/reading/classSource.ts'
+import { otherSheetsIgnored } from '../../../marking/texts.ts'
 import { Icon } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
-import { useTexts } from '../../ui/i18n/messages.ts'
+import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { ChooseButton } from './ChooseButton.tsx'
 import css from './MarkingPage.module.css'
 import { replaceWork, saveMarking, useMarking } from './markingStore.ts'
-import { addFiles, openFiles, openFolder } from './openFiles.ts'
+import { openFiles, openFolder, updateFromFiles, updateFromFolder } from './openFiles.ts'
 import { markingTexts } from './texts.ts'
 
 export function FilePicker() {
   const texts = useTexts(markingTexts)
   const source = useMarking((marking) => marking.source)
-  const table = useMarking((marking) => marking.file?.table)
+  const isRead = useMarking(({ file }) => file !== null && !file.sheetRequired)
   const buttons = useRef<HTMLDivElement>(null)
   const name = [source?.folder?.name, source?.table?.name].filter(Boolean).join(' + ')
-  const addLabel = source?.folder
-    ? source.table
-      ? texts.updateMoodleFile
-      : texts.addWorksheet
-    : table && isWorksheet(table.columns) && texts.updateMoodleFile
+  const isFolderAlone = source?.folder !== undefined && !source.table
+  const isMoodleArchive = isFolderAlone && isFromMoodle(source, null)
 
   function handleClose(): void {
     // The button that was pressed is about to disappear.
@@ -36,6 +34,7 @@ export function FilePicker() {
         <strong>{source ? name : texts.dropFile}</strong>
         {!source && <p className={css.hint}>{texts.formats}</p>}
         <Status />
+        {source && <UpdateResult />}
       </div>
       <div ref={buttons} className={css.buttons}>
         <ChooseButton isPrimary={!source} onChoose={openFiles}>
@@ -46,7 +45,16 @@ export function FilePicker() {
             {texts.chooseFolder}
           </ChooseButton>
         )}
-        {addLabel && <ChooseButton onChoose={addFiles}>{addLabel}</ChooseButton>}
+        {isRead && (
+          <ChooseButton onChoose={updateFromFiles}>
+            {isMoodleArchive ? texts.addWorksheet : texts.updateFromFile}
+          </ChooseButton>
+        )}
+        {isRead && isFolderAlone && !isMoodleArchive && (
+          <ChooseButton isForFolder onChoose={updateFromFolder}>
+            {texts.updateFromFolder}
+          </ChooseButton>
+        )}
         {source && (
           <>
             <button type="button" className={controls.button} onClick={() => saveMarking(texts.markingFileName)}>
@@ -66,6 +74,7 @@ export function FilePicker() {
 function Status() {
   const texts = useTexts(markingTexts)
   const phase = useMarking((marking) => marking.phase)
+  const isComparing = useMarking((marking) => marking.isComparing)
   const students = useMarking(({ file, marks }) => (file?.sheetRequired ? undefined : marks?.students))
   const total = useMarking((marking) => marking.file?.submissions.length ?? 0)
   const isUnsaved = useMarking((marking) => marking.isUnsaved)
@@ -73,7 +82,9 @@ function Status() {
   const outcome = [texts.rowsMarked(total - unjudged), ...(unjudged > 0 ? [texts.rowsUnjudged(unjudged)] : [])]
   return (
     <div className={css.status}>
-      <span role="status">{phase ? texts.phases[phase] : students && outcome.join(' · ')}</span>
+      <span role="status">
+        {phase || isComparing ? texts.phases[phase ?? 'reading'] : students && outcome.join(' · ')}
+      </span>
       {phase && students && (
         <>
           <progress aria-label={texts.phases[phase]} value={students.length} max={total} />
@@ -82,5 +93,18 @@ function Status() {
       )}
       {isUnsaved && <strong>{texts.unsaved}</strong>}
     </div>
+  )
+}
+
+function UpdateResult() {
+  const text = useText()
+  const texts = useTexts(markingTexts)
+  const result = useMarking((marking) => marking.updateResult)
+  const sheet = useMarking((marking) => marking.file?.sheet)
+  const unread = result?.newSheets.length && sheet ? [text(otherSheetsIgnored(sheet, result.newSheets))] : []
+  return (
+    <p className={css.hint} aria-live="polite">
+      {result && [texts.updated(result), ...unread].join(' ')}
+    </p>
   )
 }

@@ -12,6 +12,7 @@ import { markAgain, useMarking } from './markingStore.ts'
 import { Results } from './Results.tsx'
 import { MARKING_FAILED, markingTexts } from './texts.ts'
 import { UnsavedDialog } from './UnsavedDialog.tsx'
+import { UpdateDialog } from './UpdateDialog.tsx'
 
 export function MarkingPage() {
   const m = useMessages()
@@ -20,6 +21,7 @@ export function MarkingPage() {
   const file = useMarking((marking) => marking.file)
   const marks = useMarking((marking) => marking.marks)
   const error = useMarking((marking) => marking.error)
+  const updateQuestion = useMarking((marking) => marking.updateQuestion)
   const isRead = file !== null && !file.sheetRequired
   return (
     <Page title={m.page.markHomework} className={css.page}>
@@ -41,6 +43,7 @@ export function MarkingPage() {
       {isRead && marks && <Assignment marks={marks} />}
       {isRead && marks && <Results file={file} marks={marks} />}
       <UnsavedDialog />
+      {updateQuestion && <UpdateDialog {...updateQuestion} />}
     </Page>
   )
 }

@@ -14,6 +14,7 @@ import type { ClassFile, FileChoice } from '../../../marking/reading/classFile.t
 import type { ClassSource } from '../../../marking/reading/classSource.ts'
 import type { Student } from '../../../marking/student.ts'
 import { changeAdjustment, enterForStudent } from '../../../marking/studentAdjustment.ts'
+import type { ClassUpdate, Losses, RowCounts } from '../../../marking/update/classUpdate.ts'
 import type { Grade } from '../../../runs/grading/gradeResult.ts'
 import { browser } from '../../../session/navigation/browser.ts'
 import { MARKING_LINK } from '../../../session/navigation/router.ts'
@@ -26,6 +27,13 @@ import { type Attempts, type MarkedClass, markWork, NO_ATTEMPTS, type Resumption
 import { forgetReplay } from './replay.ts'
 import { MARKING_FAILED } from './texts.ts'
 
+/** An update that the teacher must agree to. */
+export interface UpdateQuestion {
+  readonly update: ClassUpdate
+  readonly losses: Losses
+  openAsOtherClass(): void
+}
+
 interface MarkingState extends Omit<MarkingWork, 'source'> {
   readonly source: ClassSource | null
   readonly knownGrades: Map<string, Grade>
@@ -33,6 +41,11 @@ interface MarkingState extends Omit<MarkingWork, 'source'> {
   readonly isUnsaved: boolean
   /** What the teacher asked to do, while they confirm that it may discard the unsaved marking. */
   readonly pendingAction: (() => void) | null
+  /** True while a newer file is compared with the open one. */
+  readonly isComparing: boolean
+  readonly updateQuestion: UpdateQuestion | null
+  /** What the latest update did. */
+  readonly updateResult: (RowCounts & Pick<ClassUpdate, 'newSheets'>) | null
   readonly file: ClassFile | null
   /** Until `phase` is null, these hold only the rows that are ready. */
   readonly marks: Marks | null
@@ -53,6 +66,9 @@ function createEmptyState(): MarkingState {
     knownGrades: new Map(),
     isUnsaved: false,
     pendingAction: null,
+    isComparing: false,
+    updateQuestion: null,
+    updateResult: null,
     file: null,
     marks: null,
     attempts: NO_ATTEMPTS,
@@ -107,12 +123,12 @@ export function saveMarking(fileName: string): void {
 }
 
 export function chooseInFile(choice: FileChoice): void {
-  useMarking.setState({ isUnsaved: true })
+  useMarking.setState({ isUnsaved: true, updateResult: null })
   void readAgain({ choice })
 }
 
 /** Marks the class after a change that can give other answers. */
-export function readAgain(change: Partial<Pick<MarkingState, 'source' | 'choice'>>): Promise<void> {
+export function readAgain(change: Partial<MarkingState>): Promise<void> {
   return markAgain({ ...change, marks: null, attempts: NO_ATTEMPTS })
 }
 

@@ -1,5 +1,6 @@
 // The texts of the marking page. Those that it shares with the command line are in marking/texts.ts.
 import { toHundredths } from '../../../marking/points.ts'
+import type { RowCounts } from '../../../marking/update/classUpdate.ts'
 import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
 import type { Language, LocalizedText } from '../../../text/localizedText.ts'
 import { formatNumber } from '../../../text/numbers.ts'
@@ -31,7 +32,8 @@ const en = {
   chooseFolder: 'Choose a folder',
   addWorksheet: 'Add the grading worksheet',
   addArchive: 'Add the ZIP archive',
-  updateMoodleFile: 'Update a Moodle file',
+  updateFromFile: 'Update from a file',
+  updateFromFolder: 'Update from a folder',
   closeFile: 'Close the file',
   saveMarking: 'Save the marking',
   markingFileName: 'faultline-marking.json',
@@ -52,6 +54,22 @@ const en = {
   rowsMarked: (count: number) => `${count} ${enFormat.plural(count, 'row', 'rows')} marked`,
   rowsUnjudged: (count: number) => `${count} not judged`,
   outOf: outOf('en'),
+
+  updateTitle: 'Update the class?',
+  mayBeNextHomework: 'Most answers have changed or are gone, so this may be another homework.',
+  columnsGone: (columns: string) =>
+    `The new file lacks columns that you chose: ${columns}. If you update, check how it was read, and choose again.`,
+  rowsGone: (count: number) => `${count} ${enFormat.plural(count, 'row was', 'rows were')} not found in the new file:`,
+  entriesDeleted: 'Your entries in this row will be deleted.',
+  entriesMoved: 'Your entries in this row will be moved.',
+  nothingEntered: 'You entered nothing in this row.',
+  moveEntries: (student: string) => `Move my entries to ${student}, who has the same answers`,
+  strayEntries: 'What you entered while the file was read with other columns belongs to no row, and will be deleted.',
+  update: 'Update',
+  updateAndDelete: 'Update and delete these entries',
+  openAsOtherClass: 'Open as another class',
+  updated: ({ added, changed, removed, unchanged }: RowCounts) =>
+    `${added} new ${enFormat.plural(added, 'row', 'rows')}, ${changed} changed, ${removed} removed, ${unchanged} unchanged.`,
 
   columnsRead: 'How the file was read',
   attachmentsUnknown: 'The worksheet does not show attached files.',
@@ -144,7 +162,8 @@ const fr: typeof en = {
   chooseFolder: 'Choisir un dossier',
   addWorksheet: 'Ajouter le formulaire d’évaluation',
   addArchive: 'Ajouter l’archive ZIP',
-  updateMoodleFile: 'Actualiser un fichier Moodle',
+  updateFromFile: 'Actualiser avec un fichier',
+  updateFromFolder: 'Actualiser avec un dossier',
   closeFile: 'Fermer le fichier',
   saveMarking: 'Enregistrer la correction',
   markingFileName: 'faultline-correction.json',
@@ -165,6 +184,29 @@ const fr: typeof en = {
   rowsMarked: (count) => `${count} ${frFormat.plural(count, 'ligne corrigée', 'lignes corrigées')}`,
   rowsUnjudged: (count) => `${count} ${frFormat.plural(count, 'non évaluée', 'non évaluées')}`,
   outOf: outOf('fr'),
+
+  updateTitle: 'Actualiser la classe ?',
+  mayBeNextHomework: 'La plupart des réponses ont changé ou disparu : il s’agit peut-être d’un autre devoir.',
+  columnsGone: (columns) =>
+    `Il manque au nouveau fichier des colonnes que vous aviez choisies : ${columns}. Si vous actualisez, vérifiez la lecture du fichier et refaites votre choix.`,
+  rowsGone: (count) =>
+    `${count} ${frFormat.plural(count, 'ligne est introuvable', 'lignes sont introuvables')} dans le nouveau fichier :`,
+  entriesDeleted: 'Vos saisies dans cette ligne seront supprimées.',
+  entriesMoved: 'Vos saisies dans cette ligne seront reportées.',
+  nothingEntered: 'Vous n’avez rien saisi dans cette ligne.',
+  moveEntries: (student) => `Reporter mes saisies sur ${student}, qui a les mêmes réponses`,
+  strayEntries:
+    'Ce que vous avez saisi quand le fichier était lu avec d’autres colonnes ne correspond à aucune ligne, et sera supprimé.',
+  update: 'Actualiser',
+  updateAndDelete: 'Actualiser et supprimer ces saisies',
+  openAsOtherClass: 'Ouvrir comme une autre classe',
+  updated: ({ added, changed, removed, unchanged }) =>
+    [
+      `${added} ${frFormat.plural(added, 'nouvelle ligne', 'nouvelles lignes')}`,
+      `${changed} ${frFormat.plural(changed, 'modifiée', 'modifiées')}`,
+      `${removed} ${frFormat.plural(removed, 'supprimée', 'supprimées')}`,
+      `${unchanged} ${frFormat.plural(unchanged, 'inchangée', 'inchangées')}.`,
+    ].join(', '),
 
   columnsRead: 'Lecture du fichier',
   attachmentsUnknown: 'Le formulaire ne montre pas les fichiers joints.',

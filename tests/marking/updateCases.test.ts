@@ -1,0 +1,291 @@
+// Tests each rule by which a newer file updates a class, and what the teacher is asked.
+import { csvFormatRows } from 'd3-dsv'
+import { expect, test } from 'vitest'
+import { confirmOutdated, type Entries } from '../../src/marking/adjustment.ts'
+import type { MarkingWork } from '../../src/marking/markingFile.ts'
+import { EXPLANATION } from '../../src/marking/points.ts'
+import type { FileChoice } from '../../src/marking/reading/classFile.ts'
+import { toClassSource } from '../../src/marking/reading/classSource.ts'
+import type { Student } from '../../src/marking/student.ts'
+import { adjustmentOf, changeAdjustment, enterForStudent } from '../../src/marking/studentAdjustment.ts'
+import { applyUpdate, listLosses, needsConsent, prepareUpdate } from '../../src/marking/update/classUpdate.ts'
+import { buildArchive, buildWorkbook, toInputFile } from '../tools/workbook.ts'
+import { markSource, markSubmissions } from './markSource.ts'
+
+const [ITEM, OTHER_ITEM] = ['leader-election/two-leaders', 'leader-election/tenth-term']
+const START = 'https://example.edu/#/leader-election?challenge='
+const SOLVED = `${START}two-leaders&do=partition+n1,n2+%7C+n3,n4,n5+at+1s&end`
+const LINKS: Readonly<Record<string, string>> = {
+  solved: SOLVED,
+  failed: `${START}two-leaders&do=cut+n1--n2+from+1s&end`,
+  other: `${START}tenth-term&do=crash+n2+at+1s&end`,
+}
+const POINTS = new Map([ITEM, OTHER_ITEM, EXPLANATION].map((id) => [id, 9]))
+
+type File = string | Uint8Array
+
+const cellsOf = (...rows: readonly string[]) => rows.map((row) => row.split(';').map((cell) => LINKS[cell] ?? cell))
+const table = (...rows: readonly string[]) => csvFormatRows(cellsOf(...rows))
+const form = (...rows: readonly string[]) => table('Name;Email;Student number;Link', ...rows)
+const toSource = (file: File) => toClassSource([toInputFile('class', file)])
+const mark = ({ source, choice, assigned }: MarkingWork) => markSource(source, choice, assigned)
+const choose = (work: MarkingWork, choice: FileChoice): MarkingWork => ({ ...work, choice })
+
+async function open(file: File, choice: FileChoice = {}): Promise<MarkingWork> {
+  const source = await toSource(file)
+  return { source, choice, assigned: [ITEM, OTHER_ITEM], typedPoints: {}, missingAsZero: false, adjustments: {} }
+}
+
+/** Enters one text in each of the first rows, as the points of `ITEM`, unless it is empty. */
+async function enter(work: MarkingWork, ...entries: readonly (string | Entries)[]): Promise<MarkingWork> {
+  let { adjustments } = work
+  for (const [index, student] of (await mark(work)).entries()) {
+    const entry = entries[index]
+    if (entry)
+      adjustments = enterForStudent(
+        student,
+        adjustments,
+        typeof entry === 'string' ? { points: { [ITEM]: entry } } : entry,
+        POINTS,
+      )
+  }
+  return { ...work, adjustments }
+}
+
+/** Agrees to the update. `removed` names the rows without a partner, with `*` for entries and `>` before an offer. */
+async function update(work: MarkingWork, file: File, acceptsOffers = false) {
+  const source = await toSource(file)
+  const prepared = await prepareUpdate(work, source, markSubmissions)
+  const losses = listLosses(prepared, work.adjustments)
+  const moved = losses.removed.flatMap(({ submission, partner }) => (acceptsOffers && partner ? [submission] : []))
+  const { adjustments, counts } = applyUpdate(prepared, work.adjustments, moved)
+  const removed = losses.removed.map(
+    ({ submission, hasEntries, partner }) =>
+      `${submission.name}${hasEntries ? '*' : ''}${partner ? ` > ${partner.name}` : ''}`,
+  )
+  const updated = { ...work, source, choice: prepared.choice, adjustments }
+  return { ...prepared, ...losses, work: updated, counts, removed, isAsked: needsConsent(prepared, losses) }
+}
+
+/** Writes each row's points for `ITEM`, with `-` for none and `!` after outdated ones. */
+async function print(work: MarkingWork): Promise<string> {
+  const adjustments = (await mark(work)).map((student) => adjustmentOf(student, work.adjustments))
+  return adjustments
+    .map(({ points, outdated }) => (points[ITEM] ?? '-') + (outdated.includes(ITEM) ? '!' : ''))
+    .join(' ')
+}
+
+const ANN = 'Ann Reed;a@x.test;2101;solved'
+const BOB = 'Bob Hale;b@x.test;2102;solved'
+const CY = 'Cy Dunn;c@x.test;2103;failed'
+
+test.each([
+  ['a late student, and another order', [CY, 'Di Orr;d@x.test;2104;solved', BOB, ANN], '3 - 2 1', []],
+  ['an edited answer', ['Ann Reed;a@x.test;2101;failed', BOB, CY], '1! 2 3', []],
+  ['an answer to another part', [`Ann Reed;a@x.test;2101;${SOLVED} ${LINKS.other}`, BOB, CY], '1 2 3', []],
+  ['two corrected names with one link', ['Rob Hail;b@x.test;;solved', 'Anne Read;;2101;solved', CY], '2 1 3', []],
+  ['a corrected address', [BOB, 'A. Reed;ann@x.test;2101;solved', CY], '2 1 3', []],
+  ['no more identifiers', ['Bob Hale;;;solved', 'Ann Reed;;;solved', CY], '2 1 3', []],
+  ['a removed row', [BOB, CY], '2 3', ['Ann Reed*']],
+  ['another student with the same link', ['Di Orr;d@x.test;2104;solved', BOB, CY], '- 2 3', ['Ann Reed* > Di Orr']],
+  ['a namesake with the same link', ['Ann Reed;d@x.test;2104;solved', BOB, CY], '- 2 3', ['Ann Reed* > Ann Reed']],
+  ['a corrected name and an edited answer', ['Anne Reed;a@x.test;2101;failed', BOB, CY], '- 2 3', ['Ann Reed*']],
+  [
+    'two rows that could each be the edit',
+    ['Cy Dunn;c@x.test;2103;solved', 'Cy Dunn;c@x.test;2103;other', ANN, BOB],
+    '- - 1 2',
+    ['Cy Dunn*'],
+  ],
+  ['two rows that could each be the correction', ['Cy;;;failed', 'Dunn;;;failed', ANN, BOB], '- - 1 2', ['Cy Dunn*']],
+])('a newer form has %s', async (_, rows, entries, removed) => {
+  const result = await update(await enter(await open(form(ANN, BOB, CY)), '1', '2', '3'), form(...rows))
+  expect(await print(result.work)).toBe(entries)
+  expect(result).toMatchObject({ removed, isAsked: removed.length > 0 })
+})
+
+test('each row is counted once, and a removed row is named even without entries', async () => {
+  const work = await open(form(ANN, BOB, CY, 'Di Orr;d@x.test;;other', 'Eve Poe;;;'))
+  const newer = form(ANN, 'Bob Hale;b@x.test;2102;failed', 'C. Dunn;c@x.test;;failed', 'Eve Poe;;;', 'Fay;;;', 'Gus;;;')
+  const { counts, removed } = await update(work, newer)
+  expect({ counts, removed }).toEqual({
+    counts: { added: 2, changed: 2, removed: 1, unchanged: 2 },
+    removed: ['Di Orr'],
+  })
+})
+
+test('the entries of a mistyped name move only if the teacher says so', async () => {
+  const work = await enter(await open(table('Name;Link', 'Jhon;solved', 'Bob;failed', 'Cy;failed')), '1', '2')
+  const newer = table('Name;Link', 'Bob;failed', 'Cy;failed', 'John;solved', 'Di;other')
+  const [declined, accepted] = [await update(work, newer), await update(work, newer, true)]
+  expect(declined.removed).toEqual(['Jhon* > John'])
+  expect([await print(declined.work), await print(accepted.work)]).toEqual(['2 - - -', '2 - 1 -'])
+  expect(accepted.counts).toEqual({ added: 1, changed: 1, removed: 0, unchanged: 2 })
+})
+
+test.each([
+  [
+    'their order, if nothing tells them apart',
+    ['Name;Link', 'Ann;solved', 'Ann;solved'],
+    ['Bob;solved', 'Ann;solved', 'Ann;solved'],
+    '- 1 2',
+  ],
+  ['any other cell', ['Name;Card;Link', 'Ann;k1;solved', 'Ann;k2;solved'], ['Ann;k2;solved', 'Ann;k1;solved'], '2 1'],
+  [
+    'no count of the responses',
+    ['ID;Name;Link', '1;Ann;solved', '2;Bob;failed'],
+    ['1;Cy;solved', '2;Bob;failed'],
+    '- 2',
+  ],
+  ['no missing name', ['Name;Link', ';solved', 'Bob;failed'], [';other', 'Bob;failed'], '- 2'],
+  ['no missing answer', ['Name;Email;Link', 'Ann;a@x.test;', 'Bob;;failed'], ['Cy;a@x.test;', 'Bob;;failed'], '- 2'],
+])('rows pair by %s', async (_, [headings = '', ...rows], newer, entries) => {
+  const work = await enter(await open(table(headings, ...rows)), '1', '2')
+  expect(await print((await update(work, table(headings, ...newer))).work)).toBe(entries)
+})
+
+test.each([
+  ['another answer outdates the entry', 'failed', '1! 1! 2'],
+  ['the same answer keeps it', 'solved', '1 1 2'],
+  ['an answer to another part keeps it', 'other', '1 1 2'],
+  ['no answer keeps it', '', '1 1 2'],
+])('in a student’s new row, %s', async (_, link, entries) => {
+  const work = await enter(await open(form(ANN, BOB)), '1', '2')
+  const result = await update(work, form(`Ann Reed;a@x.test;2101;${link}`, ANN, BOB))
+  expect([await print(result.work), result.isAsked]).toEqual([entries, false])
+})
+
+test('a second row that is edited outdates the entry of the first', async () => {
+  const first = await update(
+    await enter(await open(form(ANN, BOB)), '1'),
+    form(ANN, BOB, 'Ann Reed;a@x.test;2101;other'),
+  )
+  const second = await update(first.work, form(ANN, BOB, 'Ann Reed;a@x.test;2101;failed'))
+  expect([await print(first.work), await print(second.work)]).toEqual(['1 - 1', '1! - 1!'])
+})
+
+test('a new explanation outdates its points and the comment, and nothing else', async () => {
+  const headings = 'Name;Email;Link;Explanation'
+  const entries = { points: { [ITEM]: '1', [EXPLANATION]: '2' }, comment: 'Good.' }
+  const first = 'Ann;a@x.test;solved;Two sides.'
+  const { work } = await update(
+    await enter(await open(table(headings, first)), entries),
+    table(headings, first, 'Ann;a@x.test;solved;A partition.'),
+  )
+  const [ann] = await mark(work)
+  expect(adjustmentOf(ann as Student, work.adjustments).outdated).toEqual([EXPLANATION, 'comment'])
+})
+
+test('a lookalike’s new answer gets no entry, and outdates it once the two are joined, however they have moved', async () => {
+  const work = await enter(await open(table('Name;Link', 'Ann;solved', 'Bob;solved')), '1', '2')
+  const added = await update(work, table('Name;Link', 'Ann;solved', 'Bob;solved', 'Ann;failed'))
+  const sorted = await update(added.work, table('Name;Link', 'Bob;solved', 'Ann;failed', 'Ann;solved'))
+  expect(await print(sorted.work)).toBe('2 - 1')
+  expect(await print(choose(sorted.work, { ids: ['A'] }))).toBe('2 1! 1!')
+})
+
+test('an entry that was kept for a new row stays when the first row is removed', async () => {
+  const again = 'Ann Reed;a@x.test;2101;failed'
+  const { work } = await update(await enter(await open(form(ANN, BOB, CY)), '1'), form(ANN, BOB, CY, again))
+  const [ann] = await mark(work)
+  const kept = { ...work, adjustments: changeAdjustment(ann as Student, work.adjustments, confirmOutdated) }
+  expect(await print(kept)).toBe('1 - - 1')
+  expect(await print((await update(kept, form(BOB, CY, again))).work)).toBe('- - 1')
+  expect(await print((await update(work, form(BOB, CY, again))).work)).toBe('- - 1!')
+})
+
+test('what was typed for two joined names follows the row in which it was typed, and goes with it', async () => {
+  const [ann, bob] = ['Ann Reed;;2101;solved', 'Bob Hale;;2101;failed']
+  const work = await enter(await open(form(ann, bob, CY), { ids: ['C'] }), '1')
+  expect(await print((await update(work, form(CY, bob, ann))).work)).toBe('- 1 1')
+  expect(await print((await update(work, form('Bob Hale;;2102;failed', ann, CY))).work)).toBe('- 1 -')
+  expect(await print((await update(work, form('Di Orr;;2101;other', bob, CY))).work)).toBe('- - -')
+})
+
+test.each([
+  [
+    'by its heading',
+    ['Who;Card;Run', 'Ann;k1;solved'],
+    ['Run;Late;card;Who', 'solved;no;k1;Ann'],
+    { names: ['D'], links: ['A'], ids: ['C'] },
+  ],
+  [
+    'by its letter, without one',
+    ['Ann;k1;solved'],
+    ['Bob;k2;failed', 'Ann;k1;solved'],
+    { names: ['A'], links: ['C'], ids: ['B'] },
+  ],
+  [
+    'among several with one heading',
+    ['Name;Link;Link', 'Ann;failed;solved'],
+    ['Date;Name;Link;Link', '1;Ann;failed;solved'],
+    { names: ['B'], links: ['D'], ids: ['C'] },
+  ],
+])('a chosen column is found again %s', async (_, rows, newer, choice) => {
+  const work = await open(table(...rows), { names: ['A'], links: ['C'], ids: ['B'] })
+  const result = await update(work, table(...newer))
+  expect(result).toMatchObject({ choice, isAsked: false, counts: { unchanged: 1 } })
+})
+
+test('if a chosen column is gone, the teacher is asked, and the rest of that choice is given up too', async () => {
+  const work = await open(table('Name;Team;Card;Link', 'Ann;A;k1;solved'), { ids: ['B', 'C'], links: ['D'] })
+  const result = await update(await enter(work, '1'), table('Name;Team;Link', 'Ann;A;solved'))
+  expect(result).toMatchObject({ isAsked: true, goneColumns: [{ letter: 'C', heading: 'Card' }] })
+  expect([result.choice, await print(result.work)]).toEqual([{ links: ['C'] }, '1'])
+})
+
+test.each([
+  [['solved', 'solved', 'other', 'other', 'other'], false],
+  [['solved', 'other', 'other', 'other', ''], true],
+])('the answers %j may be the next homework: %s', async (links, mayBeNextHomework) => {
+  const withLinks = (all: readonly string[]) =>
+    table('Name;Link', ...all.map((link, index) => `Student ${index};${link}`))
+  const work = await open(withLinks(['solved', 'solved', 'solved', 'solved', '']))
+  expect(await update(work, withLinks(links))).toMatchObject({ mayBeNextHomework, isAsked: mayBeNextHomework })
+})
+
+test.each([
+  ['other students, even with the same links', form('Di Orr;d@x.test;2104;solved'), /another class/],
+  [
+    'Moodle’s worksheet',
+    table('Identifier;Full name;Grade;Online text;Last modified (grade)', 'Participant 1;Ann Reed;;solved;-'),
+    /another class/,
+  ],
+  ['Moodle’s archive', buildArchive({ 'Ann Reed_1_assignsubmission_file/link.txt': SOLVED }), /another class/],
+  ['a damaged table', `${form(ANN)}\n"Bob`, /never closed/],
+])('an update with %s is refused', async (_, file, reason) => {
+  await expect(update(await open(form(ANN)), file)).rejects.toThrow(reason)
+})
+
+test('a list becomes a table, which keeps the name as its identifier, and then a folder', async () => {
+  const list = await enter(await open(`Ann ${SOLVED}\nBob ${LINKS.failed}`, { ids: ['name'] }), '1', '2')
+  const { work } = await update(list, table('Name;Link', 'Bob;failed', 'Ann;solved'))
+  const folder = await update(work, buildArchive({ 'Ann/link.txt': SOLVED, 'Bob/link.txt': SOLVED }))
+  expect([work.choice, folder.choice]).toEqual([{ ids: ['A'] }, {}])
+  expect([await print(work), await print(folder.work)]).toEqual(['2 1', '1 2!'])
+})
+
+const workbook = (sheets: Record<string, readonly string[]>) =>
+  buildWorkbook(Object.fromEntries(Object.entries(sheets).map(([name, rows]) => [name, cellsOf('Name;Link', ...rows)])))
+
+test('the entries of every sheet follow their rows, and a sheet that is gone is asked about', async () => {
+  const [monday, friday] = [
+    ['Ann;solved', 'Bob;failed'],
+    ['Cy;solved', 'Di;failed'],
+  ]
+  const first = await enter(await open(workbook({ Monday: monday, Friday: friday }), { sheet: 'Friday' }), '3')
+  const work = await enter(choose(first, { sheet: 'Monday' }), '1', '2')
+  const sorted = await update(work, workbook({ Friday: friday.toReversed(), Monday: monday.toReversed() }))
+  expect([await print(sorted.work), await print(choose(sorted.work, { sheet: 'Friday' }))]).toEqual(['2 1', '- 3'])
+  expect(sorted.isAsked).toBe(false)
+
+  const renamed = await update(work, workbook({ Late: ['Eve;solved'], Lundi: monday }))
+  expect(renamed).toMatchObject({ choice: { sheet: 'Lundi' }, removed: ['Cy*'], newSheets: ['Late'] })
+  expect(await print(renamed.work)).toBe('1 2')
+})
+
+test('entries that were made under other columns are asked about, and pass to no other row', async () => {
+  const lines = await enter(await open(`Ann\t${SOLVED}\nBob\t${SOLVED}`), '1')
+  const result = await update(choose(lines, { names: ['A'], links: ['B'] }), `Bob\t${SOLVED}\nAnn\t${SOLVED}`)
+  expect(result).toMatchObject({ hasStrayEntries: true, isAsked: true })
+  expect(await print(choose(result.work, {}))).toBe('- -')
+})
