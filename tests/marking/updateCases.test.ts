@@ -183,6 +183,13 @@ test('a lookalike’s new answer gets no entry, and outdates it once the two are
   expect(await print(choose(sorted.work, { ids: ['A'] }))).toBe('2 1! 1!')
 })
 
+test('a new answer stays unseen if another identifier separates one of its student’s rows', async () => {
+  const rows = ['Ann Reed;home@x.test;2101;other', ANN]
+  const work = await enter(await open(form(...rows), { ids: ['C'] }), '1')
+  const result = await update(work, form(...rows, 'Ann Reed;a@x.test;2101;failed'))
+  expect(await print(choose(result.work, { ids: ['B'] }))).toBe('1 1! 1!')
+})
+
 test('an entry that was kept for a new row stays when the first row is removed', async () => {
   const again = 'Ann Reed;a@x.test;2101;failed'
   const { work } = await update(await enter(await open(form(ANN, BOB, CY)), '1'), form(ANN, BOB, CY, again))

@@ -8,6 +8,7 @@ import {
   storedAdjustmentOf,
 } from '../adjustment.ts'
 import { COMMENT, hasAnswerTo, hashAnswer } from '../hashAnswer.ts'
+import { keyOfName } from '../reading/names.ts'
 import type { Submission } from '../reading/submission.ts'
 import type { Student } from '../student.ts'
 import type { Pair } from './pairRows.ts'
@@ -77,7 +78,7 @@ function listCopies(
   rows: readonly Submission[],
   adjustments: Adjustments,
 ): Entry[] {
-  const entries = rows.flatMap((other) => {
+  const entries = closestFirst(rows, row).flatMap((other) => {
     const adjustment = adjustmentInRow(other, rows, adjustments)
     return listEntered(adjustment).flatMap((id) => {
       const basis = adjustment.bases?.[id]
@@ -95,6 +96,15 @@ function listCopies(
     const isSeen = entries.some((other) => other.id === id && other.basis.answer === answer)
     return hasAnswerTo(row, id) && !isSeen ? entry : []
   })
+}
+
+/** A copy names the row that another choice of identifier is least likely to separate from its own. */
+function closestFirst(rows: readonly Submission[], row: Student): Submission[] {
+  const valuesOf = ({ name, id, otherIds }: Submission | Student) =>
+    [keyOfName(name), id, ...otherIds].filter(Boolean).map((value) => value.toLowerCase())
+  const own = valuesOf(row)
+  const countShared = (other: Submission) => valuesOf(other).filter((value) => own.includes(value)).length
+  return rows.toSorted((a, b) => countShared(b) - countShared(a))
 }
 
 function textOf({ points, comment }: Adjustment, id: string): string {

@@ -1,4 +1,4 @@
-// Asks before an update that could lose something: rows, entries, chosen columns, or the marking of another homework.
+// Asks before an update that could lose something: rows, entries, chosen columns, or the marking of another assignment.
 import { useId, useState } from 'react'
 import type { Submission } from '../../../marking/reading/submission.ts'
 import { listColumns } from '../../../marking/texts.ts'

@@ -56,7 +56,7 @@ const en = {
   outOf: outOf('en'),
 
   updateTitle: 'Update the class?',
-  mayBeNextHomework: 'Most answers have changed or are gone, so this may be another homework.',
+  mayBeNextHomework: 'Most answers have changed or are gone, so this may be another assignment.',
   columnsGone: (columns: string) =>
     `The new file lacks columns that you chose: ${columns}. If you update, check how it was read, and choose again.`,
   rowsGone: (count: number) => `${count} ${enFormat.plural(count, 'row was', 'rows were')} not found in the new file:`,
