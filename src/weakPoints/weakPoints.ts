@@ -70,7 +70,7 @@ export interface Case {
   readonly heldWorkers: HeldWorkers | null
   /** What already goes wrong without the fault, and gets no worse: the ids of objectives, and the names of those warnings. */
   readonly sameWithoutFault: readonly string[]
-  /** If an objective had too few requests to be tested, says what rate would test it. For `fresh-reads`, says that the run was too short. */
+  /** If an objective had too few requests to be tested, says what rate would test it. For `fresh-reads`, says why the caches leave it untested. */
   readonly tooFewRequests: readonly LocalizedText[]
   /** If a design that fails over or scales meets its objectives again while the fault lasts: how long that took. */
   readonly outageMs: number | null

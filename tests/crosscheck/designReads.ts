@@ -47,7 +47,7 @@ export function checkFreshReads(design: Design, staleMs: number, { trace }: Fini
     if (sources.some((source) => due.some((write) => lacks(source, write)))) return 'violated'
     if (sources.length > 0 && writes[0] && writes[0].index < answer.index) testedUs = answer.t - writes[0].t
   }
-  if (testedUs < 0) return 'untested'
+  if (testedUs < 0 || longestKeptMs(design) > staleMs) return 'untested'
   // Before any write is overdue, only the design's settings can say whether one could be missed.
   return testedUs < staleMs * 1000 ? 'borderline' : 'held'
 }
@@ -158,6 +158,57 @@ function readable(design: Design, id: string, route: string): string[] {
   return callsOf(component, route).flatMap((step) =>
     step.write ? [] : readable(design, step.call, step.route ?? route),
   )
+}
+
+interface Visit {
+  readonly at: string
+  readonly route: string
+  readonly write: boolean
+  /** The sum of the TTLs of the caches that will store its response. */
+  readonly keptMs: number
+}
+
+/** Tries every way from a client to a database that gets writes, and adds up the TTLs on it and the database's lag. */
+function longestKeptMs({ components, connections }: Design): number {
+  const find = (id: string) => components.find((one) => one.id === id) as Component
+  const ttlOf = (id: string) => (find(id) as { ttlMs: number }).ttlMs
+  function nextOf(visit: Visit): Visit[] {
+    const { at, route, write, keptMs } = visit
+    const component = find(at)
+    if (component.kind === 'gateway') return [component.routes[route] ?? []].flat().map((to) => ({ ...visit, at: to }))
+    if (component.kind !== 'service' && component.kind !== 'worker') {
+      const ownMs = component.kind === 'cdn' && !write ? component.ttlMs : 0
+      // What becomes of a message is in no response.
+      const onward = component.kind === 'queue' ? { write: true, keptMs: 0 } : { keptMs: keptMs + ownMs }
+      return connections.filter(({ from }) => from === at).map(({ to }) => ({ ...visit, ...onward, at: to }))
+    }
+    return (component.kind === 'worker' ? component.steps : (component.routes[route] ?? []))
+      .filter(({ percent }) => percent !== 0)
+      .flatMap((step) => ('parallel' in step ? step.parallel : step))
+      .filter(({ percent }) => percent !== 0)
+      .map((step) => {
+        if ('publish' in step) return { ...visit, at: step.publish }
+        const writes = step.write ?? (write && !step.cache)
+        const ownMs = step.cache && !writes ? ttlOf(step.cache) : 0
+        return { at: step.call, route: step.route ?? route, write: writes, keptMs: keptMs + ownMs }
+      })
+  }
+  const clients = components.filter((one) => one.kind === 'client')
+  const isManual = clients.every(({ rate }) => rate === 0)
+  const visits = new Map<string, Visit>()
+  const add = (visit: Visit) => visits.set(JSON.stringify(visit), visit)
+  for (const { id, rate, routes, writes } of clients)
+    for (const [route, share] of Object.entries(routes))
+      if (isManual || (rate > 0 && share > 0)) add({ at: id, route, write: writes.includes(route), keptMs: 0 })
+  for (const visit of visits.values()) nextOf(visit).forEach(add)
+  const all = [...visits.values()]
+  const times = all.map(({ at, write, keptMs }) => {
+    const database = find(at)
+    const isWritten = all.some((other) => other.at === at && other.write)
+    if (database.kind !== 'database' || write || keptMs === 0 || !isWritten) return 0
+    return keptMs + (database.replicas > 1 ? (database.lagMs ?? 0) : 0)
+  })
+  return Math.max(0, ...times)
 }
 
 /** A replicated database has a write if its log does. Any other has every write that it has acknowledged. */

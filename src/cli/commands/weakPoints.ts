@@ -35,7 +35,7 @@ export async function weakPoints(args: readonly string[], io: Io): Promise<numbe
     )
   if (result.verdict === 'violated') return 1
   if (requiredCasesOf(result).some(({ limit }) => limit !== null)) return 2
-  const neverTested = describeNeverTested(design, result)
+  const neverTested = describeNeverTested(design, result, !options.flag('json') && !options.flag('markdown'))
   for (const text of neverTested) printToStderr(io, text)
   return neverTested.length > 0 ? 2 : 0
 }

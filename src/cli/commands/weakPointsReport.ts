@@ -52,7 +52,7 @@ export function formatWeakPoints(design: Design, result: WeakPoints, language: L
     [headroom.text[language]],
     [texts.assumptions, ...assumptions.map((text) => `    ${text[language]}`)],
     required.some((tried) => inCatalogueOrder(tried).length > 0) ? [texts.runAgain] : [],
-    [formatConclusion(result, language)],
+    [formatConclusion(design, result, language)],
   ]
   const printed = paragraphs.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'))
   return `${printed.join('\n\n')}\n`

@@ -1,4 +1,5 @@
 // The reads whose responses a cache or a CDN keeps, and how stale their entries can become.
+import { greatest } from 'd3-array'
 import type { Cache, Cdn, Database, Design } from '../design.ts'
 import { type Arrival, allArrivals, arrivalOf, arrivalsFrom, nextArrivals, stepsFor } from './arrivals.ts'
 import { findComponent } from './wiring.ts'
@@ -19,7 +20,20 @@ export interface ChangingRead extends CachedRead {
   readonly lagMs: number
   /** How long the caches of a chain, from its own on, can keep the same data in turn. */
   readonly keptMs: number
+  /** Of the ways from its cache to a database, the one that can be furthest behind while nothing fails. */
+  readonly stalest: Chain
 }
+
+/** The caches through which the same data passes, outermost first, and the lag of the standby from which it comes. */
+export interface Chain {
+  readonly caches: readonly (Cache | Cdn)[]
+  readonly lagMs: number
+}
+
+export const stalenessOfChain = ({ caches, lagMs }: Chain): number =>
+  caches.reduce((sum, { ttlMs }) => sum + ttlMs, lagMs)
+
+export const stalestOf = (chains: readonly Chain[]): Chain | undefined => greatest(chains, stalenessOfChain)
 
 export function cachedReadsOf(design: Design): CachedRead[] {
   return allArrivals(design).flatMap((served) => cachedReadsFor(design, served))
@@ -73,7 +87,9 @@ export function changingReadsOf(design: Design): ChangingRead[] {
     const depth = 1 + Math.max(0, ...inner.map((one) => one.depth))
     const keptMs = ownMs + Math.max(0, ...inner.map((one) => one.keptMs))
     const lagMs = Math.max(...databases.map((database) => (database.replicas > 1 ? (database.lagMs ?? 0) : 0)))
-    return [{ ...read, databases, depth, keptMs, lagMs }]
+    const behind = stalestOf([{ caches: [], lagMs }, ...inner.map((one) => one.stalest)]) as Chain
+    const stalest = { ...behind, caches: [cache, ...behind.caches] }
+    return [{ ...read, databases, depth, keptMs, lagMs, stalest }]
   }
 
   return arrivals.flatMap(readsFor)

@@ -11,7 +11,8 @@ import { describeAssumptions, mustSurvive, toleratedKinds } from './assumptions.
 import { backlogMonitor } from './backlog.ts'
 import { databaseCallsMonitor } from './databaseCalls.ts'
 import { duplicateWriteMonitor } from './duplicateWrite.ts'
-import { freshReadMonitor, isSlowToTest } from './freshReads.ts'
+import { describeOutlasted, isOutlasted, isSlowToTest } from './freshness.ts'
+import { freshReadMonitor } from './freshReads.ts'
 import { lostMessageMonitor } from './lostMessage.ts'
 import { recoveryMonitor, successMonitor, tolerantSuccessMonitor } from './success.ts'
 import { targetIn } from './successWindows.ts'
@@ -35,8 +36,10 @@ export function claimsOf(design: Design): Claim[] {
   }))
 }
 
-/** Says why a run may be too small to test the objective, if one can be. */
+/** Says why a run may leave the objective untested although it has requests, if one can. */
 export function suspensionOf(design: Design, objective: Objective): { readonly suspension?: LocalizedText } {
+  const outlasted = describeOutlasted(design, objective)
+  if (outlasted) return { suspension: outlasted }
   if (objective.kind === 'fresh-reads')
     return isSlowToTest(design, objective.staleMs) ? { suspension: describeTooShortRun(objective.staleMs) } : {}
   const isByWindow = 'percent' in objective || objective.kind === 'database-calls'
@@ -56,6 +59,11 @@ export function objectivesById({ objectives }: Design): ReadonlyMap<string, Obje
     byId.set(id, objective)
   }
   return byId
+}
+
+/** The objectives that cannot hold, because the caches keep their entries for longer than they allow. */
+export function outlastedIds(design: Design): string[] {
+  return [...objectivesById(design)].flatMap(([id, objective]) => (isOutlasted(design, objective) ? id : []))
 }
 
 function subjectsOf(objective: Objective): readonly (string | undefined)[] {

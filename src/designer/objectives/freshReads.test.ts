@@ -5,6 +5,7 @@ import { findCause } from '../causes/findCause.ts'
 import type { Objective } from '../design.ts'
 import { Outcomes } from '../measurements/outcomes.ts'
 import { asksAt, runDesign, type TestDesign } from '../testRuns.ts'
+import { isOutlasted } from './freshness.ts'
 
 type Part = TestDesign['components'][number]
 
@@ -31,7 +32,10 @@ function behindCdn(settings: object, ...origin: Part[]): TestDesign {
 const reads = (...timesMs: number[]) => asksAt(timesMs, 'route=read key=0')
 const writes = (...timesMs: number[]) => asksAt(timesMs, 'route=write key=0')
 
-/** Returns the sentence of the violation, or else "held" or "untested". The naive check must agree. */
+/**
+ * Returns the sentence of the violation, or else "held" or "untested". A run without a stale read is "lucky" if the reason why it
+ * is untested is that its TTLs exceed the limit. The naive check must agree.
+ */
 function judge(design: TestDesign, staleMs: number, interventions: string[]): string {
   const objective: Objective = { kind: 'fresh-reads', staleMs }
   const result = runDesign({ ...design, objectives: [objective] }, { interventions, untilMs: 10_000 })
@@ -44,7 +48,7 @@ function judge(design: TestDesign, staleMs: number, interventions: string[]): st
       ? 'untested'
       : 'held'
   expect(naive === 'borderline' && !event ? verdict : naive).toBe(verdict)
-  if (!event) return verdict
+  if (!event) return verdict === 'untested' && isOutlasted(result.design, objective) ? 'lucky' : verdict
   const evidence = event.evidence.flatMap((id) => trace[id] ?? [])
   const violation = { trace, event, evidence, outcomes: new Outcomes(), untilUs: event.t }
   return findCause(result.design, objective, violation).what.en.replace(/\s/g, ' ')
@@ -57,12 +61,12 @@ describe('a cache', () => {
       '@cache answered a read of key 0 from an entry that was 3 s old, without the write that @db had acknowledged 1.5 s earlier.',
     )
     expect(judge(cached(), 1400, script)).toContain('@cache')
-    expect(judge(cached(), 1500, [...script, ...asksAt([9000], 'route=read key=1')])).toBe('held')
+    expect(judge(cached(), 1500, [...script, ...asksAt([9000], 'route=read key=1')])).toBe('lucky')
   })
 
   test('is fresh if it was filled after the write, or if another key was written', () => {
-    expect(judge(cached(), 0, [...writes(500), ...reads(1000, 4000)])).toBe('held')
-    expect(judge(cached(), 0, [...reads(1000, 4000), ...asksAt([2000], 'route=write key=1')])).toBe('held')
+    expect(judge(cached(), 0, [...writes(500), ...reads(1000, 4000)])).toBe('lucky')
+    expect(judge(cached(), 0, [...reads(1000, 4000), ...asksAt([2000], 'route=write key=1')])).toBe('lucky')
   })
 
   test('holds if its entries expire in time', () => {
@@ -78,7 +82,7 @@ describe('a cache', () => {
     const warm = cached({ warm: true, ttlMs: 3_600_000 })
     const script = [...writes(500), ...reads(2000, 2500)]
     expect(judge(warm, 0, script)).toContain('from an entry that was at least 2 s old')
-    expect(judge(warm, 0, [...script, 'crash cache at 1s', 'restart cache at 1500ms'])).toBe('held')
+    expect(judge(warm, 0, [...script, 'crash cache at 1s', 'restart cache at 1500ms'])).toBe('lucky')
   })
 
   test.each([false, true])('that is shared keeps the entries of each origin apart (warm: %s)', (warm) => {
@@ -101,7 +105,7 @@ describe('a cache', () => {
     }
     const script = [...asksAt([1000], 'route=both key=0'), ...writes(2000)]
     const verdictOn = (route: string) => judge(design, 0, [...script, ...asksAt([3000], `route=${route} key=0`)])
-    expect(verdictOn('read')).toBe('held')
+    expect(verdictOn('read')).toBe('lucky')
     expect(verdictOn('both')).toContain('that @db had acknowledged')
   })
 
@@ -128,7 +132,7 @@ describe('a cache', () => {
       ],
     }
     const script = ['drop 100% on db->api from 900ms to 1100ms', ...writes(1000), ...reads(1500, 3000)]
-    expect(judge(design, 0, script)).toBe('held')
+    expect(judge(design, 0, script)).toBe('lucky')
   })
 
   test('holds what a late response saw', () => {
@@ -145,7 +149,7 @@ describe('a cache', () => {
 
   test('is not tested by a run that is shorter than the limit, unless it cannot exceed it', () => {
     const script = [...reads(1000, 9000), ...writes(2000)]
-    expect(judge(cached({ ttlMs: 60_000 }), 20_000, script)).toBe('untested')
+    expect(judge(cached({ ttlMs: 60_000 }), 20_000, script)).toBe('lucky')
     expect(judge(cached({ ttlMs: 20_000 }), 20_000, script)).toBe('untested')
     expect(judge(cached({ ttlMs: 15_000 }), 20_000, script)).toBe('held')
   })
@@ -160,13 +164,21 @@ describe('a CDN', () => {
       '@edge answered a read of key 0 from an entry that was 2 s',
     )
     expect(judge(behindCdn({ warm: true, ttlMs: 3_600_000 }, ...origin), 0, script)).toContain('at least 3 s old')
-    expect(judge(behindCdn({ ttlMs: 500 }, ...origin), 0, script)).toBe('held')
+    expect(judge(behindCdn({ ttlMs: 500 }, ...origin), 0, script)).toBe('lucky')
+    expect(judge(behindCdn({ ttlMs: 500 }, ...origin), 500, script)).toBe('held')
   })
 
   test('is judged on an expired entry', () => {
     const design = behindCdn({ ttlMs: 500, staleIfErrorMs: 60_000 }, ...origin)
     const script = [...reads(1000, 4000), ...writes(2000), 'crash api at 3s']
     expect(judge(design, 1000, script)).toContain('from an expired entry that was 3.1 s old')
+  })
+
+  test('whose entries only outlast the limit in an outage holds, once the run is longer than the limit', () => {
+    const design = behindCdn({ ttlMs: 500, staleIfErrorMs: 60_000 }, ...origin)
+    const script = [...reads(1000, 4000), ...writes(2000)]
+    expect(judge(design, 1000, script)).toBe('held')
+    expect(judge(design, 20_000, script)).toBe('untested')
   })
 
   test('adds its TTL to that of a cache behind it', () => {

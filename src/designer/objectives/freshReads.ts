@@ -6,7 +6,6 @@ import { SortedMap } from '../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import type { Design } from '../design.ts'
-import { worstStalenessMs } from '../document/cachedReads.ts'
 import type { DesignTrace } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
 import { type Acknowledged, createWriteTracker, type Finding, type Writes } from './acknowledgedWrites.ts'
@@ -17,6 +16,7 @@ import {
   type DatabaseRead,
   NO_CONTENTS,
 } from './entryContents.ts'
+import { isOutlasted, isSlowToTest } from './freshness.ts'
 
 type DesignEvent = TraceEvent<DesignTrace>
 
@@ -103,22 +103,16 @@ function answerFrom({ writesByKey, cuts }: Answers, entry: CacheEntry, id: numbe
 
 export const stalenessUs = ({ t, missed }: Answer): number => t - (missed?.t ?? t)
 
-/** True if the caches can exceed the limit, which no run can show until it is longer than the limit. */
-export function isSlowToTest(design: Design, staleMs: number): boolean {
-  const keptMs = worstStalenessMs(design)
-  // A response is already old when it is stored, by as long as its caller waits.
-  const callMs = Math.max(0, ...design.connections.map(({ timeoutMs }) => timeoutMs ?? 0))
-  return staleMs > 0 && keptMs > 0 && keptMs + callMs >= staleMs
-}
-
 export function freshReadMonitor(design: Design, staleMs: number): Monitor<Answers, DesignTrace> {
   const staleUs = staleMs * US_PER_MS
+  const neverHolds = isOutlasted(design, { kind: 'fresh-reads', staleMs })
   const testedAfterUs = isSlowToTest(design, staleMs) ? staleUs : 0
   return {
     ...answersFold(design),
     judge({ latest, firstWrite }) {
+      if (latest?.missed && stalenessUs(latest) > staleUs) return violatedBy([latest.missed.id, latest.id])
+      if (neverHolds) return SUSPENDED
       if (!latest || !firstWrite || latest.id < firstWrite.id) return NOT_EXERCISED
-      if (latest.missed && stalenessUs(latest) > staleUs) return violatedBy([latest.missed.id, latest.id])
       return latest.t - firstWrite.t < testedAfterUs ? SUSPENDED : HELD
     },
   }

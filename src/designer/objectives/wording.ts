@@ -165,7 +165,7 @@ export function describeTooFewRequests(design: Design, objective: Objective): Lo
   }
 }
 
-/** Says why `fresh-reads` was not tested, in a design whose cached entries can be staler than it allows. */
+/** Says why `fresh-reads` was not tested, if only an outage or a slow call can make an entry staler than it allows. */
 export function describeTooShortRun(staleMs: number): LocalizedText {
   const { en, fr } = formatMs(staleMs)
   return {

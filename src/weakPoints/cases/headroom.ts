@@ -5,6 +5,7 @@ import { OBJECTIVES_MAX, RATE_MAX } from '../../designer/document/limits.ts'
 import { findOverloads, type Overload } from '../../designer/document/overloads.ts'
 import { successTargetsOf } from '../../designer/measurements/recentSuccess.ts'
 import { objectivesById } from '../../designer/objectives/claimsOf.ts'
+import { isOutlasted } from '../../designer/objectives/freshness.ts'
 import { WINDOW_US } from '../../designer/objectives/successWindows.ts'
 import { joinSentences } from '../../text/sentences.ts'
 import { hasRecovered, RECOVERED_PERCENT, RECOVERY_WATCH_US } from '../damage/figures.ts'
@@ -91,9 +92,9 @@ async function holds(table: Table, factor: number): Promise<boolean> {
 async function tryTraffic(table: Table, factor: number): Promise<DesignJobResult> {
   const { design } = table
   const percent = Math.floor((RECOVERED_PERCENT * (await judgeCase(table, null)).successPercent) / 100)
-  // More traffic is not an outage to sit out.
+  // More traffic is not an outage to sit out, nor to blame for a stale read that was bound to come.
   const own = design.objectives
-    .filter(({ kind }) => kind !== 'recovery')
+    .filter((objective) => objective.kind !== 'recovery' && !isOutlasted(design, objective))
     .map((objective) => (objective.kind === 'success' ? { ...objective, maxOutageMs: undefined } : objective))
     .filter(
       (objective, index, all) =>

@@ -10,7 +10,7 @@
 
 import { nameComponents } from '../../designer/causes/componentNames.ts'
 import type { Design } from '../../designer/design.ts'
-import { objectivesById } from '../../designer/objectives/claimsOf.ts'
+import { objectivesById, outlastedIds } from '../../designer/objectives/claimsOf.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { toSentence } from '../../text/sentences.ts'
 import { findBystander } from '../damage/bystander.ts'
@@ -41,8 +41,7 @@ export async function judgeCase({ design, runOf, simulate }: Table, fault: Fault
   const missedAnyway = findMissedWithoutFault(runs)
   const verdicts = { ...result.verdicts }
   for (const id of missedAnyway) if (verdicts[id] === 'held') verdicts[id] = 'untested'
-  const untested = missedAnyway.filter((id) => verdicts[id] === 'untested')
-  const sameWithoutFault = fault ? [...untested, ...findUnchangedHarms(runs)] : []
+  const sameWithoutFault = fault ? [...findUntestedAnyway(runs, verdicts), ...findUnchangedHarms(runs)] : []
 
   const violations = result.violations.map((violation) =>
     fault ? blameFault(runs, fault, violation, sameWithoutFault) : violation,
@@ -72,6 +71,17 @@ export async function judgeCase({ design, runOf, simulate }: Table, fault: Fault
 function findMissedWithoutFault({ design, normal }: Runs): string[] {
   const backlogs = growingBacklogs(design).map(({ objective }) => objective)
   return [...new Set([...idsWith('violated', normal), ...backlogs])]
+}
+
+/**
+ * Returns the objectives that are untested whatever the fault, so that the cell can speak of the others. If there is no other,
+ * and no miss either, it has nothing to compare with the run without faults, and stays untested.
+ */
+function findUntestedAnyway(runs: Runs, verdicts: CaseResult['verdicts']): string[] {
+  const outlasted = outlastedIds(runs.design)
+  const hasOthers = Object.keys(verdicts).some((id) => !outlasted.includes(id))
+  const ids = new Set([...findMissedWithoutFault(runs), ...(hasOthers ? outlasted : [])])
+  return [...ids].filter((id) => verdicts[id] === 'untested')
 }
 
 /** Returns the violations and the warnings that both runs have, and about as badly. */

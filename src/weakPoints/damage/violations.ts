@@ -6,7 +6,7 @@ import type { Design, Objective } from '../../designer/design.ts'
 import { arrivalsAwaitedBy, arrivalsOfMessages } from '../../designer/document/arrivals.ts'
 import type { Severity } from '../../designer/measurements/measurements.ts'
 import type { Failure } from '../../designer/messages.ts'
-import { objectivesById } from '../../designer/objectives/claimsOf.ts'
+import { objectivesById, outlastedIds } from '../../designer/objectives/claimsOf.ts'
 import { zonesOfReplicas } from '../../designer/zones.ts'
 import type { ClaimVerdict } from '../../sim/simulation.ts'
 import { US_PER_MS } from '../../sim/time.ts'
@@ -77,7 +77,8 @@ export function withFault(
 ): ObjectiveViolation {
   const { cause } = violation
   const says = nameComponents(texts.faultStrikes(design, fault), design)
-  const step = { at: FAULT_FROM_US / US_PER_MS, says, ...(!normal && { note: texts.NEEDS_FAULT }) }
+  const isToBlame = !normal && !outlastedIds(design).includes(violation.objective)
+  const step = { at: FAULT_FROM_US / US_PER_MS, says, ...(isToBlame && { note: texts.NEEDS_FAULT }) }
   const steps = [step, ...cause.steps].sort((a, b) => a.at - b.at)
   const own = startingWith(describeLostComponents(design, fault, violation), { ...cause, steps })
   if (!normal) return { ...violation, needsFault: true, cause: own }

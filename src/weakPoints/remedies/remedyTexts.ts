@@ -183,20 +183,6 @@ export const LOWERS_HIT_RATE: LocalizedText = {
   fr: 'Un TTL plus court réduit le taux de succès du cache : les composants situés derrière lui reçoivent plus d’appels, et leurs pannes se font sentir plus tôt.',
 }
 
-export function neverInvalidated(id: string): LocalizedText {
-  return {
-    en: `A write invalidates no entry of @${id}, so no TTL rules out stale reads. Allow some staleness in the objective, or read without that cache.`,
-    fr: `Une écriture n’invalide aucune entrée de @${id} : aucun TTL n’exclut donc les lectures périmées. Tolérez un certain retard dans l’objectif, ou lisez sans passer par ce cache.`,
-  }
-}
-
-export function lagLeavesNoTtl(id: string): LocalizedText {
-  return {
-    en: `The TTL of @${id} adds to the lag of the standbys behind it, which already uses up the allowed staleness. Reduce that lag first.`,
-    fr: `Le TTL de @${id} s’ajoute au retard des réplicas de secours situés derrière lui, qui atteint déjà le retard toléré. Réduisez d’abord leur retard.`,
-  }
-}
-
 export const CLIENTS_DO_NOT_CHECK: LocalizedText = {
   en: 'Browsers and phones do not check health. In practice, a managed load balancer, a floating IP or DNS failover does it for them, and DNS takes longer.',
   fr: 'Les navigateurs et les téléphones ne font pas de health checks. En pratique, un load balancer managé, une IP flottante ou un basculement DNS s’en charge, et le DNS est plus lent.',

@@ -1,6 +1,6 @@
 // Tests one remedy: under the fault with two seeds, in normal operation and, if it needs to, for its side effects.
 import type { Component, Design } from '../../designer/design.ts'
-import { objectivesById } from '../../designer/objectives/claimsOf.ts'
+import { objectivesById, outlastedIds } from '../../designer/objectives/claimsOf.ts'
 import { describeObjective } from '../../designer/objectives/wording.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { inBoth, joinSentences } from '../../text/sentences.ts'
@@ -124,7 +124,10 @@ export async function tryRemedy(
       cost,
     ),
   })
-  const broken = brokenObjectives(before, result, cell.sameWithoutFault)
+  // Any run can meet the stale read that the design's TTLs allow, so the remedy is not to blame for it.
+  const outlasted = outlastedIds(table.design)
+  const missed = idsWith('violated', result).filter((one) => violated.includes(one) || !outlasted.includes(one))
+  const broken = brokenObjectives(before, result, [...cell.sameWithoutFault, ...outlasted])
   if (broken.length > 0)
     return (await tryWithKeys(table, fault, candidate, broken)) ?? refuse(texts.breaks(titlesOf(design, broken)))
   if (before.recovers && !hasRecovered(result, normal)) return refuse(texts.COSTS.staysDown)
@@ -133,7 +136,7 @@ export async function tryRemedy(
 
   const { growth } = result
   const atRisk = growth ? fixes.filter((objective) => threatens(design, growth, objective)) : []
-  const watched = idsWith('violated', result).length === 0 ? idsWith('held', result) : atRisk
+  const watched = missed.length === 0 ? idsWith('held', result) : atRisk
   const pileUp = growth && (await findPileUp(table, { design, fault, judges: watched }, growth))
   // A queue is there to sit out a fault, and no setting makes it do so for ever.
   const mayBuyTime = fault && growth && isBacklog(design, growth)
@@ -142,7 +145,7 @@ export async function tryRemedy(
 
   const calm = fault ? await table.simulate({ run: table.runOf(design, null) }) : result
   const brokenInCalm = [
-    ...brokenObjectives(normal, calm),
+    ...brokenObjectives(normal, calm, outlasted),
     ...idsWith('violated', calm).filter((one) => fixes.includes(one)),
   ]
   if (brokenInCalm.length > 0) return refuse(texts.breaksWithoutFault(titlesOf(design, brokenInCalm)))
@@ -159,9 +162,7 @@ export async function tryRemedy(
   const others = fixed.filter((severity) => !isRate(severity))
   const changesRequests =
     rates.length > 0 && (others.length < fixed.length || savesRequests(result) || lostAfter > lostBefore)
-  const bothMiss = idsWith('violated', result).filter(
-    (one) => !violated.includes(one) && !cell.sameWithoutFault.includes(one),
-  )
+  const bothMiss = missed.filter((one) => !violated.includes(one) && !cell.sameWithoutFault.includes(one))
   const refused = normal.succeeded - calm.succeeded
   const effect = joinSentences([
     ...addedDataHarms(before, result).map((harm) =>
@@ -262,11 +263,7 @@ function failsOverTooLate(before: Design, after: Design, { objective, cause }: O
 }
 
 /** Those that held and no longer do, and those that were untested and are violated, unless they are `alreadyMissed` without faults. */
-function brokenObjectives(
-  before: DesignJobResult,
-  after: DesignJobResult,
-  alreadyMissed: readonly string[] = [],
-): string[] {
+function brokenObjectives(before: DesignJobResult, after: DesignJobResult, alreadyMissed: readonly string[]): string[] {
   return [
     ...idsWith('held', before).filter((id) => after.verdicts[id] !== 'held'),
     ...idsWith('untested', before).filter((id) => after.verdicts[id] === 'violated' && !alreadyMissed.includes(id)),

@@ -87,7 +87,7 @@ export function writeMarkdownReport(design: Design, result: WeakPoints, language
   )
   const blocks = [
     `# ${escapeMarkdown(texts.title(design.name))}`,
-    ...paragraphs([formatConclusion(result, language), summary?.[language]]),
+    ...paragraphs([formatConclusion(design, result, language), summary?.[language]]),
     `\`\`\`mermaid\n${writeMermaid(design, language)}\`\`\``,
     ...section(texts.objectives(result.seed), [list(objectives.map(({ title }) => title[language]))]),
     ...section(texts.warnings, [list(screenWarnings(design).map(({ text }) => text[language]))]),

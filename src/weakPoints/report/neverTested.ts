@@ -1,20 +1,50 @@
 // Finds what a table has not tested at all, and says what would test it. Such a table is no pass.
 import type { Design, Objective } from '../../designer/design.ts'
-import { objectivesById, suspensionOf } from '../../designer/objectives/claimsOf.ts'
+import { objectivesById, outlastedIds, suspensionOf } from '../../designer/objectives/claimsOf.ts'
+import { describeOutlasted, isOutlasted } from '../../designer/objectives/freshness.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { joinSentences } from '../../text/sentences.ts'
-import { requiredCasesOf, type WeakPoints } from '../weakPoints.ts'
+import { type Case, requiredCasesOf, untestedIds, type WeakPoints } from '../weakPoints.ts'
+
+/**
+ * Says why the caches rule out an objective that the run without faults happens not to miss. That is about the design, so a
+ * table says it once, and no cell does.
+ */
+export function describeLuckyCaches(design: Design, normal: Pick<Case, 'verdicts'>): LocalizedText[] {
+  return [...objectivesById(design)].flatMap(([id, objective]) =>
+    normal.verdicts[id] === 'untested' ? (describeOutlasted(design, objective) ?? []) : [],
+  )
+}
+
+interface Untested {
+  readonly reasons: readonly LocalizedText[]
+  /** True if an objective is untested without one of these reasons. */
+  readonly isUnexplained: boolean
+}
+
+/** Says why a case leaves objectives untested, apart from those that the caches rule out. */
+export function explainUntested(
+  design: Design,
+  tried: Pick<Case, 'verdicts' | 'sameWithoutFault' | 'tooFewRequests'>,
+): Untested {
+  const outlasted = outlastedIds(design)
+  const toldOnce = design.objectives.map((objective) => describeOutlasted(design, objective)?.en)
+  const reasons = tried.tooFewRequests.filter(({ en }) => !toldOnce.includes(en))
+  const ids = untestedIds(tried).filter((id) => !outlasted.includes(id))
+  return { reasons, isUnexplained: ids.length > reasons.length }
+}
 
 /**
  * Returns a text for each objective that is untested both without faults and under every fault that must be survived, or one
- * text if there is no objective.
+ * text if there is no objective. If the texts `followReport`, they do not repeat what its conclusion says of the caches.
  */
-export function describeNeverTested(design: Design, result: WeakPoints): LocalizedText[] {
+export function describeNeverTested(design: Design, result: WeakPoints, followReport: boolean): LocalizedText[] {
   if (design.objectives.length === 0) return [NO_OBJECTIVE]
   const cases = requiredCasesOf(result)
   const isTested = (id: string) => cases.some(({ verdicts }) => (verdicts[id] ?? 'untested') !== 'untested')
   const hasFault = cases.length > 1
-  function adviceFor(objective: Objective): LocalizedText {
+  function adviceFor(objective: Objective): LocalizedText | undefined {
+    if (isOutlasted(design, objective)) return followReport ? undefined : describeOutlasted(design, objective)
     if (objective.kind === 'recovery' && !hasFault) return NEEDS_FAULT
     const { suspension } = suspensionOf(design, objective)
     const isSuspended = cases.some(({ tooFewRequests }) => tooFewRequests.some(({ en }) => en === suspension?.en))

@@ -3,6 +3,7 @@
 import { nameComponents } from '../../designer/causes/componentNames.ts'
 import type { Design } from '../../designer/design.ts'
 import { FAULT_NAMES } from '../../designer/faultNames.ts'
+import { outlastedIds } from '../../designer/objectives/claimsOf.ts'
 import { printTime } from '../../sim/interventions/syntax/print.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { formatClockSeconds } from '../../text/durations.ts'
@@ -18,11 +19,13 @@ import {
   faultCasesOf,
   idsWith,
   type Remedy,
+  requiredCasesOf,
   type SystemCase,
   untestedIds,
   type WeakPoints,
 } from '../weakPoints.ts'
 import { type Finding, findingsOf, type Outcome, shownViolations, shownWarnings, withWarnings } from './findings.ts'
+import { describeLuckyCaches, explainUntested } from './neverTested.ts'
 import { byImportance, isSameRow, layOut, type Row, rank } from './ranking.ts'
 import { weakPointsTexts } from './reportTexts.ts'
 import { describeEmptyZone, describeHarm, nameRequests, nameStandby } from './tableTexts.ts'
@@ -51,7 +54,11 @@ export function faultTableOf(
   const cases = [...faults, ...standbys]
   const { rows, columns, shown } = layOut(cases)
   const all = [result.withoutFaults, ...faultCasesOf(result)]
-  const isUnexplained = (tried: Case) => untestedIds(tried).length > tried.tooFewRequests.length
+  // Beside a lucky cache, no cell has a tick. That of a fault that misses no other objective is the same as without faults.
+  const isLucky = describeLuckyCaches(design, result.withoutFaults).length > 0
+  const meetsOthers = (tried: Case) =>
+    isLucky && tried.violations.length === 0 && formatCell(design, tried, language) === texts.sameWithoutFault
+  const explainsSame = all.some(meetsOthers) && !hasDetails(result.withoutFaults)
   function cellOf(tried: FaultCase | SystemCase): Record<'text' | 'link', string> {
     const cell = formatCell(design, tried, language)
     return { text: tried.mustSurvive ? cell : `(${cell})`, link: replayLinkOf(tried) }
@@ -61,7 +68,8 @@ export function faultTableOf(
     return found ? cellOf(found) : null
   }
   const titleOf = (row: Row) => (row.isStandby ? nameStandby(nameOf(row.component))[language] : nameOf(row.component))
-  const hidesOutage = (tried: Case) => Boolean(tried.outage) && formatCell(design, tried, language) === '✓'
+  const hidesOutage = (tried: Case) =>
+    Boolean(tried.outage) && (formatCell(design, tried, language) === '✓' || meetsOthers(tried))
   const tolerated = [
     ...rows.flatMap((row) => {
       const kinds = shown
@@ -81,13 +89,14 @@ export function faultTableOf(
     system: system.map((tried) => ({ title: tried.title[language], ...cellOf(tried) })),
     notes: [
       ...emptyZonesOf(design).map((zone) => describeEmptyZone(zone)[language]),
-      ...(tolerated.length > 0 ? [texts.tolerated(tolerated.join(', '))] : []),
+      ...(explainsSame ? [texts.othersMet] : []),
+      ...(tolerated.length > 0 ? [(isLucky ? texts.toleratedWithoutTick : texts.tolerated)(tolerated.join(', '))] : []),
       texts.legend,
       ...(all.flatMap(shownViolations).some(({ severity }) => severity.unit === 'wait-ms') ? [texts.waitLegend] : []),
       ...(all.some(({ collapse }) => collapse) ? [texts.collapseLegend] : []),
       ...new Set(all.flatMap(shownWarnings).map(({ kind }) => texts.warningLegends[kind])),
-      ...new Set(all.flatMap(({ tooFewRequests }) => tooFewRequests.map((text) => text[language]))),
-      ...(cases.some(isUnexplained) ? [texts.needsTraffic] : []),
+      ...new Set(all.flatMap((tried) => explainUntested(design, tried).reasons.map((text) => text[language]))),
+      ...(cases.some((tried) => explainUntested(design, tried).isUnexplained) ? [texts.needsTraffic] : []),
       ...(faultCasesOf(result).every(({ mustSurvive }) => mustSurvive) ? [] : [texts.parentheses]),
     ],
   }
@@ -192,8 +201,10 @@ export function formatStepTime(atMs: number, language: Language): string {
 }
 
 /** A design that leaves work unfinished, or that would not last, gets no tick. */
-export function formatConclusion(result: WeakPoints, language: Language): string {
-  const [mark, sentence] = concludeOnObjectives(result, language)
+export function formatConclusion(design: Design, result: WeakPoints, language: Language): string {
+  const [mark, verdict] = concludeOnObjectives(design, result, language)
+  const caches = describeLuckyCaches(design, result.withoutFaults).map((text) => text[language])
+  const sentence = [verdict, ...caches].join(' ')
   const { unfinishedWork, wouldNotLast } = result
   const texts = weakPointsTexts[language]
   const warnings = joinSentences([unfinishedWork, wouldNotLast])[language]
@@ -202,12 +213,20 @@ export function formatConclusion(result: WeakPoints, language: Language): string
   return `⚠ ${sentence} ${unfinishedWork ? texts.butUnfinished : texts.butWouldNotLast} ${warnings}`
 }
 
-function concludeOnObjectives(result: WeakPoints, language: Language): [mark: string, sentence: string] {
+function concludeOnObjectives(
+  design: Design,
+  result: WeakPoints,
+  language: Language,
+): [mark: string, sentence: string] {
   const { verdict, withoutFaults } = result
   const texts = weakPointsTexts[language]
   const required = faultCasesOf(result).filter(({ mustSurvive }) => mustSurvive)
   if (withoutFaults.violations.length > 0) return ['✗', texts.fixBaselineFirst]
   const failedCount = required.filter(({ violations }) => violations.length > 0).length
   if (verdict === 'violated') return ['✗', texts.missed(failedCount, required.length)]
-  return verdict === 'held' ? ['✓', texts.met(required.length)] : ['–', texts.inconclusive]
+  if (verdict === 'held') return ['✓', texts.met(required.length)]
+  const outlasted = outlastedIds(design)
+  const untested = requiredCasesOf(result).flatMap((tried) => idsWith('untested', tried))
+  const isOnlyCaches = untested.length > 0 && untested.every((id) => outlasted.includes(id))
+  return ['–', isOnlyCaches ? texts.inconclusive : `${texts.inconclusive} ${texts.whatTestsNeed}`]
 }

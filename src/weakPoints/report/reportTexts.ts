@@ -13,6 +13,9 @@ const en = {
   legend: `A percentage is the success of its route during the fault, or “for” as long as its outage lasted.\n“Cut off” always counts, but is shown only where it differs from “Silent”.`,
   tolerated: (faults: string) =>
     `Despite the ✓, requests fail or are late, within what the objectives tolerate: ${faults}.`,
+  toleratedWithoutTick: (faults: string) =>
+    `Requests fail or are late, within what the objectives tolerate: ${faults}.`,
+  othersMet: '“Same as without faults” means that every objective is met, except the one on stale reads.',
   waitLegend: 'A time alone is the longest wait of a message.',
   collapseLegend: '∞: stays down after the fault.',
   warningLegends: {
@@ -47,7 +50,8 @@ const en = {
   missed: (count: number, total: number) =>
     `The design misses an objective under ${count} of the ${total} faults that it must survive.`,
   met: (total: number) => `The design meets its objectives under all the faults that it must survive (${total}).`,
-  inconclusive: `No objective was missed, but not all were tested. Success needs ${WINDOW_REQUESTS_MIN} requests in ${WINDOW_S} s, and the other objectives need a write or a message. A fault tests nothing if no request reaches its component. A backlog that keeps growing never passes.`,
+  inconclusive: 'No objective was missed, but not all were tested.',
+  whatTestsNeed: `Success needs ${WINDOW_REQUESTS_MIN} requests in ${WINDOW_S} s, and the other objectives need a write or a message. A fault tests nothing if no request reaches its component. A backlog that keeps growing never passes.`,
 
   title: (name: string | undefined) => (name === undefined ? 'Weak points' : `Weak points: ${name}`),
   warnings: 'Warnings',
@@ -73,6 +77,10 @@ const fr: typeof en = {
   legend: `Un pourcentage donne la réussite de sa route, pendant la panne ou « sur » la durée de son interruption.\nL’isolement compte toujours, mais n’est affiché que s’il diffère du silence.`,
   tolerated: (faults) =>
     `Malgré le ✓, des requêtes échouent ou arrivent trop tard, dans les limites tolérées par les objectifs : ${faults}.`,
+  toleratedWithoutTick: (faults) =>
+    `Des requêtes échouent ou arrivent trop tard, dans les limites tolérées par les objectifs\u00a0: ${faults}.`,
+  othersMet:
+    '«\u00a0Comme sans panne\u00a0» signifie que tous les objectifs sont atteints, sauf celui sur les lectures périmées.',
   waitLegend: 'Une durée seule est la plus longue attente d’un message.',
   collapseLegend: '∞ : aucun rétablissement.',
   warningLegends: {
@@ -111,7 +119,8 @@ const fr: typeof en = {
     `L’architecture manque un objectif pour ${count} des ${total} pannes auxquelles elle doit résister.`,
   met: (total) =>
     `L’architecture atteint ses objectifs pour toutes les pannes auxquelles elle doit résister (${total}).`,
-  inconclusive: `Aucun objectif n’a été manqué, mais certains n’ont pas été testés. Un taux de réussite demande ${WINDOW_REQUESTS_MIN} requêtes en ${WINDOW_S} s, et les autres objectifs une écriture ou un message. Une panne ne teste rien si aucune requête n’atteint son composant. Une file qui ne cesse de grandir n’est jamais validée.`,
+  inconclusive: 'Aucun objectif n’a été manqué, mais certains n’ont pas été testés.',
+  whatTestsNeed: `Un taux de réussite demande ${WINDOW_REQUESTS_MIN} requêtes en ${WINDOW_S} s, et les autres objectifs une écriture ou un message. Une panne ne teste rien si aucune requête n’atteint son composant. Une file qui ne cesse de grandir n’est jamais validée.`,
 
   title: (name) => (name === undefined ? 'Points faibles' : `Points faibles : ${name}`),
   warnings: 'Avertissements',

@@ -102,7 +102,9 @@ describe('work that piles up', () => {
     expect((await simulate(String(cell?.pileUp?.link))).report.claims).toMatchObject([
       { id: 'backlog', verdict: 'violated' },
     ])
-    expect(formatConclusion(result, 'en')).toMatch(/^⚠ .* But it would not last\. When sender-1/)
+    expect(formatConclusion(requireDesign(mailer({}, SHORT_LEASE)), result, 'en')).toMatch(
+      /^⚠ .* But it would not last\. When sender-1/,
+    )
   })
 })
 

@@ -3,8 +3,8 @@ import type { Design } from '../../../designer/design.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { CaseResult } from '../../../weakPoints/cases/table.ts'
 import { shownOutages, shownViolations, shownWarnings, withWarnings } from '../../../weakPoints/report/findings.ts'
+import { explainUntested } from '../../../weakPoints/report/neverTested.ts'
 import { growingBacklogs } from '../../../weakPoints/warnings/growingBacklogs.ts'
-import { untestedIds } from '../../../weakPoints/weakPoints.ts'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import type { Cell } from './cells.ts'
 import { StatusIcon } from './StatusIcon.tsx'
@@ -24,9 +24,10 @@ export function CellReport({ design, pattern, cell, result }: Props) {
   const text = useText()
   const { limits } = useMessages()
   const title = useCellTitle(design)(cell)
-  const { verdicts, collapse, sameWithoutFault, tooFewRequests, limit } = result
+  const { verdicts, collapse, sameWithoutFault, limit } = result
+  const { reasons, isUnexplained } = explainUntested(design, result)
   const shown = shownViolations(result)
-  const isUntested = !limit && shown.length === 0 && untestedIds(result).length > tooFewRequests.length
+  const isUntested = !limit && shown.length === 0 && isUnexplained
   // A tick from the short run would contradict the longer one that is played.
   const hasMiss = shown.length > 0 || Boolean(result.pileUp?.miss)
   const objectives = pattern.claims.flatMap(({ id, title }) => {
@@ -60,7 +61,7 @@ export function CellReport({ design, pattern, cell, result }: Props) {
       ))}
       {collapse && <p className={css.note}>{text(collapse)}</p>}
       {limit && <p>{t.stopped(limits[limit])}</p>}
-      {[...new Set(tooFewRequests.map(text))].map((reason) => (
+      {[...new Set(reasons.map(text))].map((reason) => (
         <p key={reason}>{reason}</p>
       ))}
       {isUntested && <p>{isBacklogGrowing ? t.tooShort : t.untested}</p>}

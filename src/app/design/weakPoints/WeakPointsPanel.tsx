@@ -9,6 +9,7 @@ import { joinSentences } from '../../../text/sentences.ts'
 import { emptyZonesOf, isSystemFault } from '../../../weakPoints/cases/faults.ts'
 import type { TestedRemedy } from '../../../weakPoints/remedies/tryRemedy.ts'
 import { shownViolations, shownWarnings } from '../../../weakPoints/report/findings.ts'
+import { describeLuckyCaches } from '../../../weakPoints/report/neverTested.ts'
 import { layOut, summarize, summarizeWarnings } from '../../../weakPoints/report/ranking.ts'
 import { describeCase, describeEmptyZone } from '../../../weakPoints/report/tableTexts.ts'
 import controls from '../../ui/components/controls.module.css'
@@ -107,6 +108,8 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
   const title = kind === 'violated' ? worst && text(worst.title) : t.conclusions[warned ?? kind](total)
   const warnings = warned && joinSentences([unfinishedWork, wouldNotLast])
   const lead = normal && kind === 'failsWithoutFaults' ? describeCase(design, null, normal) : (worst?.text ?? warnings)
+  const luckyCaches = useMemo(() => (normal ? describeLuckyCaches(design, normal) : []), [design, normal])
+  const hasOnlyLuckyCaches = normal && luckyCaches.length > 0 && normal.passes && shownWarnings(normal).length === 0
   const warningKinds = new Set(
     cells.flatMap(({ result }) => (result ? shownWarnings(result) : [])).map((one) => one.kind),
   )
@@ -155,6 +158,7 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
           {hasFailed ? t.failed : title}
         </h2>
         {lead && <p>{text(lead)}</p>}
+        {luckyCaches.length > 0 && <p>{text(joinSentences(luckyCaches))}</p>}
         <p className={css.note}>
           {hasFailed ? (
             t.failedHelp
@@ -206,7 +210,7 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
           units.some((unit) => unit === 'wait-ms' || unit === 'duplicates') && t.unitsHelp,
           cells.some(({ result }) => result?.collapse) && t.collapseHelp,
           ...[...warningKinds].map((one) => t.warningsHelp[one]),
-          cells.some((cell) => statusOf(cell) === 'same') && t.sameHelp,
+          cells.some((cell) => statusOf(cell) === 'same') && (hasOnlyLuckyCaches ? t.othersMetHelp : t.sameHelp),
           cells.some((cell) => !cell.isRequired && isViolated(cell)) && t.optionalHelp,
         ]
           .filter(Boolean)

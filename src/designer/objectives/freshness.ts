@@ -1,0 +1,127 @@
+// What the settings alone say about `fresh-reads`: whether the caches can meet it, and with which TTLs.
+import type { LocalizedText } from '../../text/localizedText.ts'
+import { inBoth, joinPhrases, joinSentences } from '../../text/sentences.ts'
+import { nameComponents } from '../causes/componentNames.ts'
+import type { Client, Design, Objective } from '../design.ts'
+import {
+  type Chain,
+  type ChangingRead,
+  changingReadsOf,
+  stalenessOfChain,
+  stalestOf,
+  worstStalenessMs,
+} from '../document/cachedReads.ts'
+import { clientsOf } from '../document/wiring.ts'
+import { roundTimeout } from '../roundTimeout.ts'
+import { formatMs } from './wording.ts'
+
+/** The share of the allowed staleness that goes to TTLs. The rest is for the time that a read takes to reach an entry. */
+const TTL_SHARE = 0.5
+
+/** Returns the chain whose TTLs and lag exceed the limit by the most, if any does. A stale read is then only a matter of time. */
+function findLongChain(design: Design, staleMs: number): Chain | undefined {
+  const chain = stalestOf(changingReadsOf(withoutIdleRoutes(design)).map(({ stalest }) => stalest))
+  return chain && stalenessOfChain(chain) > staleMs ? chain : undefined
+}
+
+/** A design without any traffic is there for manual requests, which can take every route. */
+function withoutIdleRoutes(design: Design): Design {
+  if (clientsOf(design).every(({ rate }) => rate === 0)) return design
+  const usedRoutesOf = ({ rate, routes }: Client) =>
+    Object.fromEntries(Object.entries(routes).filter(([, share]) => rate * share > 0))
+  const components = design.components.map((one) =>
+    one.kind === 'client' ? { ...one, routes: usedRoutesOf(one) } : one,
+  )
+  return { ...design, components }
+}
+
+/** True if the caches keep their entries for longer than the objective allows, so that only luck lets a run meet it. */
+export function isOutlasted(design: Design, objective: Objective): boolean {
+  return objective.kind === 'fresh-reads' && findLongChain(design, objective.staleMs) !== undefined
+}
+
+/** True if an entry may exceed the limit, counting outages and slow calls. No run shows that until it is longer than the limit. */
+export function isSlowToTest(design: Design, staleMs: number): boolean {
+  const keptMs = worstStalenessMs(design)
+  // A response is already old when it is stored, by as long as its caller waits.
+  const callMs = Math.max(0, ...design.connections.map(({ timeoutMs }) => timeoutMs ?? 0))
+  return staleMs > 0 && keptMs > 0 && keptMs + callMs >= staleMs
+}
+
+/** Along a chain, TTLs and a standby's lag add up, so its caches share what the lag leaves. */
+function longestTtlMs({ lagMs, depth }: ChangingRead, staleMs: number): number {
+  return (TTL_SHARE * (staleMs - lagMs)) / depth
+}
+
+interface ShorterTtl {
+  readonly ttlMs: number
+  /** The ids of the caches and CDNs that need it. */
+  readonly caches: readonly string[]
+}
+
+/** Returns nothing if no TTL is short enough. */
+export function findShorterTtl(design: Design, staleMs: number): ShorterTtl | undefined {
+  const reads = changingReadsOf(design)
+  const limitMs = Math.min(...reads.map((read) => longestTtlMs(read, staleMs)))
+  if (reads.length === 0 || limitMs < 1) return undefined
+  const caches = reads.filter(({ cache }) => cache.ttlMs > limitMs).map(({ cache }) => cache.id)
+  return { ttlMs: roundTimeout(limitMs, Math.floor), caches: [...new Set(caches)] }
+}
+
+/** Says why no TTL is short enough, if none is. */
+export function obstacleToFreshReads(design: Design, staleMs: number): LocalizedText | null {
+  const hopeless = changingReadsOf(design).filter((read) => longestTtlMs(read, staleMs) < 1)
+  const lagging = hopeless.find(({ lagMs }) => lagMs > 0)
+  if (lagging && staleMs > 0) return lagLeavesNoTtl(lagging.cache.id)
+  return hopeless[0] ? neverInvalidated(hopeless[0].cache.id) : null
+}
+
+/** Says why an objective that `isOutlasted` cannot hold, and what to change. Returns nothing for any other. */
+export function describeOutlasted(design: Design, objective: Objective): LocalizedText | undefined {
+  if (objective.kind !== 'fresh-reads') return undefined
+  const { staleMs } = objective
+  const chain = findLongChain(design, staleMs)
+  if (!chain) return undefined
+  const shorter = findShorterTtl(design, staleMs)
+  const advice = shorter ? adviseTtl(shorter) : obstacleToFreshReads(design, staleMs)
+  return nameComponents(joinSentences([describeLongChain(chain, staleMs), advice]), design)
+}
+
+function describeLongChain(chain: Chain, staleMs: number): LocalizedText {
+  const [outer, ...inner] = chain.caches.map(({ id }) => `@${id}`)
+  const [kept, limit] = [formatMs(stalenessOfChain(chain)), formatMs(staleMs)]
+  const parts = joinPhrases([
+    ...inner.map((cache) => ({ en: `the TTL of ${cache}`, fr: `le TTL de ${cache}` })),
+    chain.lagMs > 0 && { en: 'the lag of a standby', fr: 'le retard d’un réplica de secours' },
+  ])
+  const fact = parts.en
+    ? {
+        en: `Counting ${parts.en}, an entry of ${outer} can be ${kept.en} out of date`,
+        fr: `En comptant ${parts.fr}, une entrée de ${outer} peut avoir ${kept.fr} de retard`,
+      }
+    : { en: `An entry stays in ${outer} for ${kept.en}`, fr: `Une entrée reste ${kept.fr} dans ${outer}` }
+  return {
+    en: `${fact.en}, but the objective allows ${limit.en} of staleness, so a stale read is only a matter of time.`,
+    fr: `${fact.fr}, alors que l’objectif tolère ${limit.fr} de retard\u00a0: une lecture périmée finira donc par se produire.`,
+  }
+}
+
+function adviseTtl({ ttlMs, caches }: ShorterTtl): LocalizedText {
+  const names = joinPhrases(caches.map((id) => inBoth(() => `@${id}`)))
+  const ttl = formatMs(ttlMs)
+  return { en: `Try a TTL of ${ttl.en} for ${names.en}.`, fr: `Essayez un TTL de ${ttl.fr} pour ${names.fr}.` }
+}
+
+function neverInvalidated(id: string): LocalizedText {
+  return {
+    en: `A write invalidates no entry of @${id}, so no TTL rules out stale reads. Allow some staleness in the objective, or read without that cache.`,
+    fr: `Une écriture n’invalide aucune entrée de @${id} : aucun TTL n’exclut donc les lectures périmées. Tolérez un certain retard dans l’objectif, ou lisez sans passer par ce cache.`,
+  }
+}
+
+function lagLeavesNoTtl(id: string): LocalizedText {
+  return {
+    en: `The TTL of @${id} adds to the lag of the standbys behind it, which already uses up the allowed staleness. Reduce that lag first.`,
+    fr: `Le TTL de @${id} s’ajoute au retard des réplicas de secours situés derrière lui, qui atteint déjà le retard toléré. Réduisez d’abord leur retard.`,
+  }
+}
