@@ -144,6 +144,30 @@ test('behind a shared cache, the status speaks only of the reads that need the d
   )
 })
 
+const CACHED_READS = { read: [{ call: 'db', cache: 'cache' }], write: [{ call: 'db' }] }
+const WRITES_FAIL = 'is down, so “write” requests fail'
+
+test.each([
+  ['an expired cache', 2500, {}, 'stopped', `db ${WRITES_FAIL}, and “read” requests fail too.`],
+  ['a cache that expires', 20_000, {}, 'degraded', `db ${WRITES_FAIL}, and some “read” requests fail too.`],
+  ['a cache that lasts', 3_600_000, {}, 'degraded', `db ${WRITES_FAIL}.`],
+  ['a standby', 1, { replicas: 2 }, 'degraded', `db-1 ${WRITES_FAIL}, and some “read” requests fail too.`],
+])('with %s, the status names the reads once they fail like the writes', async (_, ttlMs, database, level, says) => {
+  const { connections } = designWith({})
+  const components = [
+    { id: 'users', kind: 'client', rate: 20, keys: 20, routes: { read: 4, write: 1 } },
+    { id: 'api', kind: 'service', routes: CACHED_READS },
+    { id: 'cache', kind: 'cache', ttlMs, warm: true },
+    { id: 'db', kind: 'database', ...database },
+  ]
+  const interventions = [`crash ${'replicas' in database ? 'db-1' : 'db'} at 2s`]
+  const design = { faultlineDesign: 1, components, connections }
+  const { run, pattern } = await readInput({ design, interventions, until: '9s' })
+  const { history } = createObserver(run, pattern)(run, run.until)
+  expect(history.statusAt(2.3 * US_PER_S)?.says.en).toContain(`${WRITES_FAIL}.`)
+  expect(history.statusAt(run.until)).toMatchObject({ level, says: { en: expect.stringContaining(says) } })
+})
+
 const CUT = 'cut api--db from 5s to 7s'
 const STUCK = /^stopped: A breaker of api waits for a lost trial call that has no timeout\. The last 20 requests failed/
 

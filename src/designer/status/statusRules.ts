@@ -19,10 +19,13 @@ import { serve, type Walk } from './calls.ts'
 import { describeOverload, describeSaturation } from './load.ts'
 import { describeLosses } from './losses.ts'
 import { describeDeadLetters, findBacklog } from './queues.ts'
+import { findFailures } from './routeResults.ts'
 import { RULES } from './rules.ts'
 import { type Now, type Past, pastFold, type Trouble, worstTrouble } from './survey.ts'
 
 const REQUESTS = { en: 'requests', fr: 'requêtes' }
+/** A clause names no more routes than this. */
+const NAMES_MAX = 2
 const NO_WAIT = { en: 'no request waits for the workers', fr: 'aucune requête n’attend les workers' }
 const WORKING_PATH = { en: 'every request has a working path', fr: 'chaque requête trouve un chemin qui fonctionne' }
 
@@ -91,7 +94,7 @@ function statusOf(walk: Walk): Ruling | undefined {
   if (saturation) return explainSaturation(saturation, worst, strain?.clause)
   const harmful = worst?.harm === 'spared' ? undefined : worst
   if (harmful && onRequests) return counting(describeStrain(onRequests, harmful.cause), harmful.rule)
-  const status = (harmful && explainTrouble(harmful, routes)) ?? findSilentClient(walk)
+  const status = (harmful && explainTrouble(walk, harmful, routes)) ?? findSilentClient(walk)
   if (status) return status
   const tolerated = worst?.cause ?? findIdleFault(walk)
   const backlog = findBacklog(walk, strain?.clause)
@@ -135,19 +138,34 @@ function explainSaturation(saturation: LocalizedText, worst: Trouble | undefined
   return explainWith({ level: null, cause }, toSentence(saturation))
 }
 
-function explainTrouble({ harm, cause, rule, isUnsure }: Trouble, routes: readonly Route[]): Ruling {
+function explainTrouble(now: Now, { harm, cause, rule, isUnsure }: Trouble, routes: readonly Route[]): Ruling {
   const isInDoubt = isUnsure && routes.every(({ trouble }) => trouble?.isUnsure)
   if (harm !== 'all') return explain({ level: isInDoubt ? null : 'degraded', cause }, rule)
   const struck = routes.filter(({ trouble }) => trouble?.harm === harm)
   const names = [...new Set(struck.map(({ name }) => name))]
   // Two clients can share a route's name, and fare differently.
-  const isNameable = names.length <= 2 && routes.every((route) => names.includes(route.name) === struck.includes(route))
+  const isNameable =
+    names.length <= NAMES_MAX && routes.every((route) => names.includes(route.name) === struck.includes(route))
   const { en, fr } = nameRequests(names)
+  const others = describeOtherFailures(now, routes)
   const effect = isNameable
-    ? { en: `${en} fail`, fr: `les ${fr} échouent` }
+    ? { en: `${en} fail${others.en}`, fr: `les ${fr} échouent${others.fr}` }
     : { en: 'some requests fail', fr: 'certaines requêtes échouent' }
   const areOthersSure = routes.some(({ trouble }) => trouble?.harm !== 'all' && !trouble?.isUnsure)
   return explain({ level: areOthersSure ? 'partly-down' : null, cause, effect }, rule)
+}
+
+/** Continues a clause about the routes that are down, with those that are only at risk, as behind a cache, once they fail too. */
+function describeOtherFailures({ folded, t }: Now, routes: readonly Route[]): LocalizedText {
+  const atRisk = routes.filter(({ trouble }) => trouble?.harm === 'some').map(({ name }) => name)
+  const failuresOf = (name: string) => findFailures(folded.results, name, t)
+  const names = [...new Set(atRisk)].filter((name) => failuresOf(name) !== 'none')
+  if (names.length === 0) return { en: '', fr: '' }
+  if (names.length > NAMES_MAX) return { en: ', and others fail too', fr: ', et d’autres échouent aussi' }
+  const { en, fr } = nameRequests(names)
+  return names.every((name) => failuresOf(name) === 'all')
+    ? { en: `, and ${en} fail too`, fr: `, et les ${fr} aussi` }
+    : { en: `, and some ${en} fail too`, fr: `, et certaines ${fr} aussi` }
 }
 
 function findSilentClient(now: Now): Ruling | undefined {

@@ -11,6 +11,7 @@ import type { Component, Design } from '../design.ts'
 import type { Visit } from '../document/traffic.ts'
 import type { DesignTrace } from '../messages.ts'
 import { type Losses, lossesFold } from './losses.ts'
+import { type RouteResults, routeResultsFold } from './routeResults.ts'
 import { type Trials, trialsFold } from './trialCalls.ts'
 
 /** By node, when the control plane last answered one of its reports (ms). That renews a primary's lease. */
@@ -29,10 +30,16 @@ export interface Past {
   readonly renewals: Renewals
   readonly losses: Losses
   readonly trials: Trials
+  readonly results: RouteResults
 }
 
 export function pastFold(design: Design): TraceFold<Past, DesignTrace> {
-  return combineFolds({ renewals: renewalsFold, losses: lossesFold(design), trials: trialsFold(design) })
+  return combineFolds({
+    renewals: renewalsFold,
+    losses: lossesFold(design),
+    trials: trialsFold(design),
+    results: routeResultsFold(design),
+  })
 }
 
 export interface Now extends Present<Past, DesignTrace> {
