@@ -103,11 +103,15 @@ export interface Outage {
   readonly endedAfterMs: number | null
   /** Set if the design has other routes, and at least 99% of all the requests are missed. */
   readonly isTotal?: true
+  /** Otherwise, the same figures for all the routes together, if another is not mostly served either. A cell then shows these. */
+  readonly allRoutes?: OutageFigures
   /** Set if the run ended before all these requests had an outcome. */
   readonly isLowerBound?: true
   /** For a `bystander`, the faulty component. */
   readonly neverUses?: string
 }
+
+export type OutageFigures = Pick<Outage, 'requests' | 'missed' | 'successPercent' | 'endedAfterMs'>
 
 /** The messages that these `queues` accepted, and that no worker processed. */
 export interface DroppedMessages {

@@ -39,7 +39,7 @@ export const HEALTHY: DesignJobResult = {
   failures: {},
   tooFewRequests: [],
   finalPercent: 100,
-  losses: { requests: 100, missed: 0, routes: [], outage: null },
+  losses: { requests: 100, missed: 0, routes: [], outage: null, overall: { requests: 100, missed: 0 } },
   latencies: [],
   succeeded: 100,
   degraded: 0,

@@ -15,7 +15,7 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 import { toSentence } from '../../text/sentences.ts'
 import { findBystander } from '../damage/bystander.ts'
 import { exceedsChance, hasRecovered } from '../damage/figures.ts'
-import { sparesLastRequests } from '../damage/outage.ts'
+import { outageBeside, sparesLastRequests } from '../damage/outage.ts'
 import { ownOutageOf } from '../damage/severity.ts'
 import { isWorse, withFault } from '../damage/violations.ts'
 import { describeCollapse, describeOutage, exceptTheLast } from '../report/tableTexts.ts'
@@ -52,16 +52,19 @@ export async function judgeCase({ design, runOf, simulate }: Table, fault: Fault
   const collapses = fault !== null && recovers === false && hasRecovered(normal, normal)
   const passes = result.isComplete && caused.length === 0 && !collapses
   const isMeasured = fault !== null && result.isComplete
+  const bystander = isMeasured ? findBystander(design, fault, caused, [normal.losses, result.losses]) : null
   return {
     ...result,
     verdicts,
     violations,
     passes,
+    missedAnyway: [...new Set([...missedAnyway, ...outlastedIds(design)])],
+    usualLosses: normal.losses.overall,
     pileUp: null,
     heldWorkers: passes ? result.heldWorkers : null,
     sameWithoutFault,
-    outage: isMeasured ? withText(runs, result.losses.outage) : null,
-    bystander: isMeasured ? withText(runs, findBystander(design, fault, caused, [normal.losses, result.losses])) : null,
+    outage: isMeasured ? withText(runs, outageBeside(bystander, result.losses)) : null,
+    bystander: withText(runs, bystander),
     recovers,
     collapse: collapses ? describeCollapse(design) : null,
   }

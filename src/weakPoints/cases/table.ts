@@ -9,6 +9,7 @@ import { WINDOW_US } from '../../designer/objectives/successWindows.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { type DesignDocument, ENGINE, type Run } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
+import type { Counts } from '../damage/outage.ts'
 import { growingBacklogs } from '../warnings/growingBacklogs.ts'
 import type { Case, ObjectiveViolation, PileUp } from '../weakPoints.ts'
 import { type Fault, interventionsOf, lastEndUs } from './faults.ts'
@@ -86,6 +87,10 @@ export interface CaseResult
     Pick<Case, 'outage' | 'bystander' | 'recovers' | 'collapse' | 'sameWithoutFault'> {
   /** True if the run is complete, and its fault causes no violation and no collapse. */
   readonly passes: boolean
+  /** The objectives that the design misses without faults, or would miss in a longer run. */
+  readonly missedAnyway: readonly string[]
+  /** The `overall` losses of the run without faults. */
+  readonly usualLosses: Counts
   /** It takes longer runs, so only `judgeLongCase` sets it. */
   readonly pileUp: TestedPileUp | null
 }

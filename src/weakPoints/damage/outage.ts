@@ -1,13 +1,13 @@
 // The outage of the worst route under a fault. A share of all the requests would hide that one route is down.
-import type { Design } from '../../designer/design.ts'
+import type { Design, SuccessTarget } from '../../designer/design.ts'
 import { clientsOf } from '../../designer/document/wiring.ts'
 import type { Period } from '../../designer/measurements/gauge.ts'
 import type { Outcomes } from '../../designer/measurements/outcomes.ts'
 import { roundShare, successTargetsOf } from '../../designer/measurements/recentSuccess.ts'
 import { targetIn, WINDOW_US } from '../../designer/objectives/successWindows.ts'
 import { ln } from '../../sim/exponential.ts'
-import { US_PER_S } from '../../sim/time.ts'
-import type { Outage } from '../weakPoints.ts'
+import { US_PER_MS, US_PER_S } from '../../sim/time.ts'
+import type { Outage, OutageFigures } from '../weakPoints.ts'
 
 /** With fewer requests or misses than these, only counts are given. */
 const REQUESTS_MIN = 10
@@ -17,6 +17,10 @@ const GAIN_MIN = 6
 const MISSES_BEFORE_MIN = 3
 /** Even in a total outage, a request that starts just before the repair gets through. */
 const TOTAL_PERCENT = 99
+/** A route that loses this share of its requests is no longer mostly served. */
+const UNSERVED_PERCENT = 50
+/** No request is late on a route that no objective counts, but it can fail. */
+const NO_TARGET: SuccessTarget = { percent: 99, withinMs: Number.POSITIVE_INFINITY }
 
 /** Requests that are still waiting could be mistaken for a recovery. */
 const UNFINISHED = { successPercent: null, endedAfterMs: null, isLowerBound: true } as const
@@ -34,11 +38,19 @@ export type Counts = Pick<Outage, 'requests' | 'missed'>
 /** `percent` is the success that its strictest objective wants. `saved` counts the requests that only succeeded after the period. */
 type RouteLosses = Outage & { readonly percent: number; readonly saved: number }
 
-/** The counts cover the requests of all routes that started in the period. */
+/** The counts cover the requests that started in the period, on the routes that an objective counts. */
 export interface Losses extends Counts {
   /** In the order of the design. */
   readonly routes: readonly RouteLosses[]
   readonly outage: Outage | null
+  /** The same counts for every route. */
+  readonly overall: Counts
+}
+
+interface MeasuredRoute {
+  readonly losses: RouteLosses
+  readonly samples: readonly Sample[]
+  readonly hasObjective: boolean
 }
 
 /**
@@ -46,34 +58,83 @@ export interface Losses extends Counts {
  * is left out: a longer fault might have failed it.
  */
 export function measureLosses(design: Design, outcomes: Outcomes, period: Period): Losses {
+  const measured = measureRoutes(design, outcomes, period)
+  const routes = measured.filter(({ hasObjective }) => hasObjective).map(({ losses }) => losses)
+  const counts = addUp(routes)
+  const isTotal =
+    measured.length > 1 &&
+    routes.length === measured.length &&
+    routes.every((one) => one.missed > 0 && one.endedAfterMs === null) &&
+    lostPercent(counts) >= TOTAL_PERCENT
+  const widen = (worst: Outage): Outage =>
+    isTotal && worst.successPercent !== null ? { ...worst, isTotal } : withAllRoutes(worst, measured, period)
+  const worst = worstOutage(routes)
+  return { ...counts, routes, outage: worst && widen(worst), overall: addUp(measured.map(({ losses }) => losses)) }
+}
+
+function measureRoutes(design: Design, outcomes: Outcomes, period: Period): MeasuredRoute[] {
   const targets = successTargetsOf(design).toSorted((a, b) => a.withinMs - b.withinMs || b.percent - a.percent)
-  const routes = clientsOf(design).flatMap(({ id: client, routes: shares }) =>
-    Object.keys(shares).flatMap((route) => {
+  return clientsOf(design).flatMap(({ id: client, routes: shares }) =>
+    Object.keys(shares).map((route) => {
       const strictest = targets.find((one) => client === (one.client ?? client) && route === (one.route ?? route))
-      if (!strictest) return []
-      const target = targetIn(design, { ...strictest, client, route })
+      const target = targetIn(design, { ...(strictest ?? NO_TARGET), client, route })
       const tally = outcomes.tally(target, period.fromUs, period.untilUs)
       const missed = new Set(tally.missed)
-      const started = outcomes.startedIn(period).filter(({ invoked }) => target.counts(invoked))
+      // The run does not wait for the requests that no objective counts.
+      const started = outcomes
+        .startedIn(period)
+        .filter(({ invoked, completed }) => target.counts(invoked) && (strictest || completed))
       const samples = started
         .filter((request) => missed.has(request) || (request.completed?.t ?? 0) <= period.untilUs)
         .map((request) => ({ startUs: request.invoked.t, isMissed: missed.has(request), endUs: request.completed?.t }))
-      const outage = findOutage(samples, period, target.percent)
-      const saved = started.length - samples.length
-      return [{ client, route, percent: target.percent, saved, ...outage, ...(tally.open > 0 && UNFINISHED) }]
+      const outage = { ...findOutage(samples, period, target.percent), ...(strictest && tally.open > 0 && UNFINISHED) }
+      const losses = { client, route, percent: target.percent, saved: started.length - samples.length, ...outage }
+      return { losses, samples, hasObjective: strictest !== undefined }
     }),
   )
-  const worst = worstOutage(routes)
-  const total = (field: 'requests' | 'missed') => routes.reduce((sum, one) => sum + one[field], 0)
-  const routeCount = clientsOf(design).flatMap((client) => Object.keys(client.routes)).length
-  const isTotal =
-    routeCount > 1 &&
-    routes.length === routeCount &&
-    routes.every((one) => one.missed > 0 && one.endedAfterMs === null) &&
-    lostPercent({ requests: total('requests'), missed: total('missed') }) >= TOTAL_PERCENT
-  const outage = worst && isTotal && worst.successPercent !== null ? { ...worst, isTotal } : worst
-  return { requests: total('requests'), missed: total('missed'), routes, outage }
 }
+
+/** To name the worst route suggests that the others are mostly served while its outage lasts. If not, adds the figures for all. */
+function withAllRoutes(worst: Outage, routes: readonly MeasuredRoute[], period: Period): Outage {
+  const endUs = worst.endedAfterMs === null ? period.untilUs : period.fromUs + worst.endedAfterMs * US_PER_MS
+  const others = routes
+    .filter(({ losses }) => !isSameRoute(losses, worst))
+    .map(({ samples }) => countSamples(samples.filter(({ startUs }) => startUs < endUs)))
+  if (areMostlyServed(others) || routes.some(({ losses }) => losses.isLowerBound)) return worst
+  const samples = routes.flatMap((one) => one.samples).sort((a, b) => a.startUs - b.startUs)
+  const figures = findOutage(samples, period, Math.min(...routes.map(({ losses }) => losses.percent)))
+  if (figures.successPercent === null) return worst
+  // The outage of all the routes has not ended while that of one goes on.
+  const lasting = { ...figures, successPercent: roundShare(100 - lostPercent(figures)), endedAfterMs: null }
+  return { ...worst, allRoutes: worst.endedAfterMs === null ? lasting : figures }
+}
+
+/** The outage for a cell that also names a `bystander`. If the routes that remain are mostly served, those two say it all. */
+export function outageBeside(bystander: Outage | null, { outage, routes }: Losses): Outage | null {
+  if (!outage || !bystander || isSameRoute(outage, bystander)) return outage
+  const { allRoutes: _, ...named } = outage
+  const others = routes.filter((route) => !isSameRoute(route, outage) && !isSameRoute(route, bystander))
+  return areMostlyServed(others) ? named : outage
+}
+
+function areMostlyServed(routes: readonly Counts[]): boolean {
+  return addUp(routes.filter((counts) => lostPercent(counts) >= UNSERVED_PERCENT)).missed < MISSES_MIN
+}
+
+export const isSameRoute = (a: Outage, b: Outage): boolean => a.client === b.client && a.route === b.route
+
+/** True if a cell gives this outage as that of all the routes. */
+export const coversAllRoutes = ({ isTotal, allRoutes }: Outage): boolean => isTotal === true || allRoutes !== undefined
+
+const addUp = (all: readonly Counts[]): Counts => ({
+  requests: all.reduce((sum, { requests }) => sum + requests, 0),
+  missed: all.reduce((sum, { missed }) => sum + missed, 0),
+})
+
+const countSamples = (samples: readonly Sample[]): Counts => ({
+  requests: samples.length,
+  missed: samples.filter(({ isMissed }) => isMissed).length,
+})
 
 /** Returns null if each of these routes meets its objective over the period, and had no outage in it. */
 export function worstOutage(routes: readonly RouteLosses[]): Outage | null {
@@ -123,13 +184,8 @@ export function reducesLosses(before: Losses, after: Losses): boolean {
 const meets = (percent: number, missed: number, requests: number): boolean => 100 * missed <= (100 - percent) * requests
 
 /** `samples` are in order of time, and `percent` is the success that the objective wants. */
-export function findOutage(
-  samples: readonly Sample[],
-  period: Period,
-  percent: number,
-): Omit<Outage, 'client' | 'route'> {
-  const requests = samples.length
-  const missed = samples.filter(({ isMissed }) => isMissed).length
+export function findOutage(samples: readonly Sample[], period: Period, percent: number): OutageFigures {
+  const { requests, missed } = countSamples(samples)
   if (requests < REQUESTS_MIN || missed < MISSES_MIN)
     return { requests, missed, successPercent: null, endedAfterMs: null }
   const split = bestSplit(samples, missed)

@@ -16,7 +16,8 @@ const design = designOf({
 function lossesOf(read: number, write: number): Losses {
   const route = { client: 'users', requests: 100, successPercent: null, percent: 99, saved: 0, endedAfterMs: null }
   const routes = Object.entries({ read, write }).map(([name, missed]) => ({ ...route, route: name, missed }))
-  return { requests: 200, missed: read + write, routes, outage: null }
+  const overall = { requests: 200, missed: read + write }
+  return { ...overall, overall, routes, outage: null }
 }
 
 test.each([

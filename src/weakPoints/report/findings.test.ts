@@ -56,3 +56,31 @@ test('without an outage, a fault’s misses are counted, and only the share of n
   expect(cellOf(30, 50, false)).toEqual(['all', '50%'])
   expect(cellOf(1, 98, false)).toEqual([undefined, '1 miss'])
 })
+
+test.each([
+  [['write'], undefined, '✗ write 0%', /^All “write” requests fail/],
+  [
+    ['write', 'read'],
+    undefined,
+    '✗ all 3#%',
+    /^6\d% of all requests fail or are late during the fault, including all “/,
+  ],
+  [['write', 'read'], 'write', '✗ all 3#%', /including all “write” requests/],
+])('if %j need the database, and the objective counts %s, its cell says “%s”', async (needs, route, cell, sentence) => {
+  const table = await tableOf({
+    faultlineDesign: 1,
+    components: [
+      { id: 'users', kind: 'client', rate: 30, routes: { read: 1, write: 1, ping: 1 } },
+      { id: 'api', kind: 'service', routes: Object.fromEntries(needs.map((name) => [name, [{ call: 'db' }]])) },
+      { id: 'db', kind: 'database' },
+    ],
+    connections: [
+      { from: 'users', to: 'api', timeoutMs: 500 },
+      { from: 'api', to: 'db', timeoutMs: 100 },
+    ],
+    objectives: [{ kind: 'success', route }],
+  })
+  const result = await judgeCase(table, crash('db'))
+  expect(formatCell(table.design, result, 'en').replace(/(?<=\d)\d/, '#')).toBe(cell)
+  expect(result.outage?.text.en).toMatch(sentence)
+})

@@ -1,8 +1,8 @@
 // What a cell says, and in which order: the surprise, then lost or repeated data, then the worst of the other harms.
-import { lostPercent } from '../damage/outage.ts'
+import { coversAllRoutes, isSameRoute, lostPercent } from '../damage/outage.ts'
 import { countsRoute, isAboutData, isRate, outageOf } from '../damage/severity.ts'
 import { type Warned, type Warning, warningsOf } from '../warnings/warnings.ts'
-import { type Case, causedViolations, type ObjectiveViolation, type Outage } from '../weakPoints.ts'
+import { type Case, causedViolations, type ObjectiveViolation } from '../weakPoints.ts'
 
 export type Outcome = Warned & Pick<Case, 'verdicts' | 'violations' | 'collapse' | 'outage' | 'bystander'>
 
@@ -36,8 +36,6 @@ export function worstFindings(violations: readonly ObjectiveViolation[], worst: 
   return sorted.slice(0, sorted.filter(({ violation }) => isAboutData(violation.severity)).length + 1)
 }
 
-const isSameRoute = (a: Outage, b: Outage): boolean => a.client === b.client && a.route === b.route
-
 /** Only what the fault caused. */
 export function findingsOf(tried: Outcome): Finding[] {
   const { outage, bystander } = tried
@@ -46,7 +44,7 @@ export function findingsOf(tried: Outcome): Finding[] {
   const surprise = caused.find(({ severity }) => outageOf(severity, bystander))
   if (!bystander || !surprise) return findings
   const addsSomething = (one: Finding) =>
-    one.outage ? one.outage.isTotal || !isSameRoute(one.outage, bystander) : one.violation !== surprise
+    one.outage ? coversAllRoutes(one.outage) || !isSameRoute(one.outage, bystander) : one.violation !== surprise
   return [{ violation: surprise, outage: bystander }, ...findings.filter(addsSomething)]
 }
 
@@ -60,11 +58,11 @@ export function shownOutages(tried: Outcome): NonNullable<Outcome['outage']>[] {
   const isUsual = violations.some(
     ({ objective, severity }) => sameWithoutFault.includes(objective) && outageOf(severity, outage),
   )
-  const isRepeated = outage && bystander && !outage.isTotal && isSameRoute(outage, bystander)
+  const isRepeated = outage && bystander && !coversAllRoutes(outage) && isSameRoute(outage, bystander)
   const rates = causedViolations(tried).filter(({ severity }) => isRate(severity))
   const isBesideThePoint =
     outage &&
-    !outage.isTotal &&
+    !coversAllRoutes(outage) &&
     rates.length > 0 &&
     !rates.some(({ severity }) => countsRoute(severity.requests, outage))
   const found = findingsOf(tried).map((finding) => finding.outage)

@@ -28,9 +28,10 @@ import {
   victimOf,
 } from '../cases/faults.ts'
 import { RECOVERY_WATCH_US } from '../damage/figures.ts'
+import { coversAllRoutes } from '../damage/outage.ts'
 import { isMinor, isRate } from '../damage/severity.ts'
 import { describeDroppedMessages } from '../warnings/droppedMessages.ts'
-import type { Case, Headroom, Outage } from '../weakPoints.ts'
+import type { Case, Headroom, Outage, OutageFigures } from '../weakPoints.ts'
 import { type Finding, findingsOf, type Outcome, shownWarnings } from './findings.ts'
 
 export const formatPercent = (value: number): LocalizedText => ({
@@ -127,21 +128,23 @@ const ALL_ROUTES: LocalizedText = { en: 'all', fr: 'toutes' }
  * because the success of the worst window would pass for that of the whole fault.
  */
 export function describeHarm(design: Design, { violation: { severity, needsFault }, outage }: Finding): Harm {
-  const route = outage?.isTotal ? undefined : (outage?.route ?? severity.requests?.route)
-  const isCount = outage ? outage.successPercent === null : isMinor(severity) || (needsFault && isRate(severity))
+  const route = outage && coversAllRoutes(outage) ? undefined : (outage?.route ?? severity.requests?.route)
+  const figures = outage?.allRoutes ?? outage
+  const isCount = figures ? figures.successPercent === null : isMinor(severity) || (needsFault && isRate(severity))
   // "All 1 miss" would make no sense.
   const everyRoute = isCount ? null : ALL_ROUTES
   const name = route === undefined ? everyRoute : inBoth(() => route)
   const routes = new Set(clientsOf(design).flatMap((client) => Object.keys(client.routes)))
-  const time = outage?.endedAfterMs ? formatDuration(outage.endedAfterMs * US_PER_MS) : null
+  const time = figures?.endedAfterMs ? formatDuration(figures.endedAfterMs * US_PER_MS) : null
   const notes = {
     route: isRate(severity) && routes.size > 1 ? name : null,
     duration: time && { en: `for ${time.en}`, fr: `sur ${time.fr}` },
   }
   if (!outage) return { ...(isCount ? describeMisses(severity) : describeSeverity(severity)), notes }
-  const { missed, successPercent, isLowerBound } = outage
+  const { missed, successPercent } = outage.allRoutes ?? outage
   return {
-    short: successPercent === null ? countMisses(missed, isLowerBound ? '≥' : '') : formatPercent(successPercent),
+    short:
+      successPercent === null ? countMisses(missed, outage.isLowerBound ? '≥' : '') : formatPercent(successPercent),
     long: nameComponents(describeOutage(design, outage), design),
     notes,
   }
@@ -173,31 +176,55 @@ export function nameRequests(design: Design, { client, route }: Pick<Outage, 'cl
 
 /** Returns a clause. */
 export function describeOutage(design: Design, outage: Outage): LocalizedText {
-  const { requests, missed, successPercent, endedAfterMs } = outage
+  const { missed, successPercent, endedAfterMs } = outage
   if (outage.isTotal)
     return {
       en: 'all requests fail or are late during the fault',
       fr: 'toutes les requêtes échouent ou arrivent trop tard pendant la panne',
     }
   const named = nameRequests(design, outage)
+  if (outage.allRoutes) return describeAllRoutes(outage.allRoutes, outage, named)
   const { neverUses } = outage
   const { en, fr } = neverUses
     ? { en: `${named.en}, which never use @${neverUses},`, fr: `${named.fr}, qui n’utilisent jamais @${neverUses},` }
     : named
+  const share = describeShare(outage)
   if (successPercent === null)
     return {
-      en: `${outage.isLowerBound ? 'at least ' : ''}${missed} of the ${requests} ${en} ${pluralize('en', missed, 'fails or is', 'fail or are')} late`,
-      fr: `${outage.isLowerBound ? 'au moins ' : ''}${missed} des ${requests} ${fr} ${pluralize('fr', missed, 'échoue ou arrive', 'échouent ou arrivent')} trop tard`,
+      en: `${outage.isLowerBound ? 'at least ' : ''}${share.en} ${en} ${pluralize('en', missed, 'fails or is', 'fail or are')} late`,
+      fr: `${outage.isLowerBound ? 'au moins ' : ''}${share.fr} ${fr} ${pluralize('fr', missed, 'échoue ou arrive', 'échouent ou arrivent')} trop tard`,
     }
-  const lost = formatPercent(Math.round(10 * (100 - successPercent)) / 10)
-  const share =
-    successPercent === 0 && missed === requests
-      ? { en: 'all', fr: 'toutes les' }
-      : { en: `${lost.en} of the`, fr: `${lost.fr} des` }
   const time = endedAfterMs === null ? null : formatDuration(endedAfterMs * US_PER_MS)
   return {
     en: `${share.en} ${en} fail or are late ${time ? `for ${time.en}, then the route recovers` : 'during the fault'}`,
     fr: `${share.fr} ${fr} échouent ou arrivent trop tard ${time ? `pendant ${time.fr}, puis la route se rétablit` : 'pendant la panne'}`,
+  }
+}
+
+const formatLoss = ({ successPercent }: OutageFigures): LocalizedText =>
+  formatPercent(Math.round(10 * (100 - (successPercent ?? 0))) / 10)
+
+/** The words before the name of the requests that are missed. */
+function describeShare(outage: OutageFigures): LocalizedText {
+  const { requests, missed, successPercent } = outage
+  if (successPercent === null) return { en: `${missed} of the ${requests}`, fr: `${missed} des ${requests}` }
+  if (successPercent === 0 && missed === requests) return { en: 'all', fr: 'toutes les' }
+  const lost = formatLoss(outage)
+  return { en: `${lost.en} of the`, fr: `${lost.fr} des` }
+}
+
+/** `named` are the requests of the `worst` route. */
+function describeAllRoutes(all: OutageFigures, worst: OutageFigures, named: LocalizedText): LocalizedText {
+  const describeSpan = ({ endedAfterMs }: OutageFigures): LocalizedText => {
+    if (endedAfterMs === null) return { en: ' during the fault', fr: ' pendant la panne' }
+    const time = formatDuration(endedAfterMs * US_PER_MS)
+    return { en: ` for ${time.en}`, fr: ` pendant ${time.fr}` }
+  }
+  const [lost, span, share] = [formatLoss(all), describeSpan(all), describeShare(worst)]
+  const ownSpan = worst.endedAfterMs === all.endedAfterMs ? { en: '', fr: '' } : describeSpan(worst)
+  return {
+    en: `${lost.en} of all requests fail or are late${span.en}, including ${share.en} ${named.en}${ownSpan.en}`,
+    fr: `${lost.fr} de l’ensemble des requêtes échouent ou arrivent trop tard${span.fr}, dont ${share.fr} ${named.fr}${ownSpan.fr}`,
   }
 }
 

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { readLink } from '../../../src/runs/links/link.ts'
+import { cachedDesign } from '../../designer/randomCaches.ts'
 import { audit } from '../support/audit.ts'
 import { dropFile } from '../support/dropFile.ts'
 import { expect, test } from '../support/fixtures.ts'
@@ -400,4 +401,20 @@ test('a cell that would not last plays the longer fault that it states', async (
   await expect(panel.getByRole('region', { name: 'Sender is killed' })).toContainText(/A fault of 30\ss is enough/)
   await labOf(page).seek('end')
   await expect(page.getByRole('main').locator('button[data-verdict]')).toHaveAccessibleName('1 objective missed')
+})
+
+test('a cache that outlasts its objective gets no tick, and its cure no arrow @exhaustive', async ({ page }) => {
+  const panel = panelOf(page)
+  const cached = (keys: number) =>
+    JSON.stringify(cachedDesign({ outerMs: 1000, staleMs: 400, keys, written: 'db' }, [{ kind: 'success', maxOutageMs: 20_000 }]))
+  await dropFile(page, 'lucky.json', cached(100_000))
+  await showTab(page, 'Weak points')
+  await expect(panel).toContainText('With =, every objective is met, except the one on stale reads.')
+  await expect(panel.getByText(/a stale read is only a matter of time\. Try a TTL of 200\sms for outer\./)).toHaveCount(1)
+  await expect(panel.getByRole('button', { name: /objectives met/ })).toHaveCount(0)
+
+  await dropFile(page, 'stale.json', cached(2))
+  await showTab(page, 'Weak points')
+  await panel.getByRole('button', { name: 'Apply' }).click()
+  await expect(panel).toContainText(/Without faults, the design now meets “Reads at most 400\sms stale”\. Since your change: 0 clearly better/)
 })

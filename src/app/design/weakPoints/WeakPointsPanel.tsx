@@ -2,10 +2,13 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Design } from '../../../designer/design.ts'
 import { screenWarnings } from '../../../designer/document/warnings.ts'
+import { objectivesById } from '../../../designer/objectives/claimsOf.ts'
+import { describeObjective } from '../../../designer/objectives/wording.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { quote } from '../../../runs/why/texts.ts'
 import { useSession } from '../../../session/store.ts'
 import type { DesignDocument, Run } from '../../../sim/run.ts'
-import { joinSentences } from '../../../text/sentences.ts'
+import { joinPhrases, joinSentences } from '../../../text/sentences.ts'
 import { emptyZonesOf, isSystemFault } from '../../../weakPoints/cases/faults.ts'
 import type { TestedRemedy } from '../../../weakPoints/remedies/tryRemedy.ts'
 import { shownViolations, shownWarnings } from '../../../weakPoints/report/findings.ts'
@@ -19,17 +22,14 @@ import { showDesignTab } from '../state/designTab.ts'
 import { CellDetails } from './CellDetails.tsx'
 import { CellReport } from './CellReport.tsx'
 import { acceptFaults, applyRemedy, comparedCell, playFaults } from './cellActions.ts'
+import { type Change, changeOf, cureOf, fewerLossesOf, hasOtherLength } from './cellChanges.ts'
 import {
   type Cell,
-  type Change,
   casesOf,
   cellOfRun,
-  changeOf,
   conclude,
   countLongRuns,
-  fewerLossesOf,
   hasAllVerdicts,
-  hasOtherLength,
   isViolated,
   obstacleOf,
   replayOf,
@@ -243,6 +243,7 @@ interface HintProps {
 /** Says what the last change did, once every verdict is known. Otherwise, says what to do. */
 function Hint({ design, cells, previous, isChallenge }: HintProps) {
   const t = useTexts(weakPointsTexts)
+  const text = useText()
   const inTable = layOut(casesOf(cells)).shown.map(({ cell }) => cell)
   const shown = cells.filter((cell) => !cell.fault || isSystemFault(cell.fault) || inTable.includes(cell))
   const titleOf = useCellTitle(design)
@@ -258,7 +259,12 @@ function Hint({ design, cells, previous, isChallenge }: HintProps) {
     : t.sinceChange(changed('better').length, worse.length)
   const tell = (sentence: (cells: string) => string, titles: readonly string[]) =>
     titles.length > 0 ? sentence(titles.join(' · ')) : []
+  const cure = cureOf(cells, previous)
+  const cured = [...objectivesById(design)].flatMap(([id, objective]) =>
+    cure?.objectives.includes(id) ? quote(describeObjective(objective).title) : [],
+  )
   const sentences = [
+    cure ? t.cured(text(joinPhrases(cured)), cure.mayBeChance) : [],
     summary,
     tell(t.worse, worse),
     tell(t.nowMisses, changed('nowMisses').map(titleOf)),

@@ -5,21 +5,16 @@ import { mustSurvive } from '../../../designer/objectives/assumptions.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import { printIntervention } from '../../../sim/interventions/syntax/print.ts'
 import type { Run } from '../../../sim/run.ts'
-import { allFaultsOf, type Fault, isSystemFault, lastEndUs } from '../../../weakPoints/cases/faults.ts'
+import { allFaultsOf, type Fault, isSystemFault } from '../../../weakPoints/cases/faults.ts'
 import type { CaseResult, Table } from '../../../weakPoints/cases/table.ts'
-import { type Counts, chancePoints, lostPercent } from '../../../weakPoints/damage/outage.ts'
-import { isRate } from '../../../weakPoints/damage/severity.ts'
-import { CLEAR_POINTS } from '../../../weakPoints/damage/violations.ts'
 import { inCatalogueOrder } from '../../../weakPoints/remedies/catalogue.ts'
 import type { Advice } from '../../../weakPoints/remedies/findRemedies.ts'
 import type { TestedRemedy } from '../../../weakPoints/remedies/tryRemedy.ts'
 import { type Outcome, shownWarnings } from '../../../weakPoints/report/findings.ts'
-import { harmOf, type RankedCase, type RankedSystemCase } from '../../../weakPoints/report/ranking.ts'
+import type { RankedCase, RankedSystemCase } from '../../../weakPoints/report/ranking.ts'
 import { isUnfinishedWork } from '../../../weakPoints/warnings/warnings.ts'
-import type { Outage } from '../../../weakPoints/weakPoints.ts'
 import {
   causedViolations,
-  idsWith,
   type ObjectiveVerdict,
   tableVerdict,
   untestedIds,
@@ -62,7 +57,7 @@ export function emptyCells({ design, runOf }: Table): Cell[] {
   })
 }
 
-function idOf(fault: Fault | null): string {
+export function idOf(fault: Fault | null): string {
   if (!fault) return 'none'
   if (isSystemFault(fault)) return `${fault.kind} ${fault.kind === 'zone' ? fault.zone : 'all'}`
   return `${fault.kind} ${fault.component}${fault.isStandby ? ' standby' : ''}`
@@ -144,73 +139,6 @@ export function countLongRuns(cells: readonly Cell[]): Record<'finished' | 'plan
 export function cellOfRun(cells: readonly Cell[], run: Run): Cell | undefined {
   const print = ({ interventions }: Pick<Run, 'interventions'>) => interventions.map(printIntervention).join('\n')
   return cells.find((cell) => [cell, replayOf(cell) ?? cell].some((one) => print(one) === print(run)))
-}
-
-/** The same case before a change. While a component had one replica, to slow that one was to slow them all. */
-function counterpartOf({ id, fault }: Cell, previous: readonly Cell[]): Cell | undefined {
-  const find = (wanted: string) => previous.find((other) => other.id === wanted)
-  return find(id) ?? (fault?.kind === 'all-slow' ? find(idOf({ ...fault, kind: 'slow' })) : undefined)
-}
-
-/** A failover or an autoscaler lengthens the faults, whose figures then cannot be compared with the earlier ones. */
-export function hasOtherLength(cell: Cell, previous: readonly Cell[]): boolean {
-  const before = counterpartOf(cell, previous) ?? cell
-  return cell.fault?.kind !== 'rolling-restart' && lastEndUs(before.interventions) !== lastEndUs(cell.interventions)
-}
-
-/** With `nowMisses` and `nowMeets`, a verdict has changed, but by so few requests that it may be chance. */
-export type Change = 'better' | 'worse' | 'nowMeets' | 'nowMisses'
-
-/**
- * A cell is `worse` if it misses an objective that it did not, even if it now meets another, or if it is new, like a standby's.
- * Then its figure decides.
- */
-export function changeOf(cell: Cell, previous: readonly Cell[]): Change | null {
-  const { result } = cell
-  const before = counterpartOf(cell, previous)?.result
-  if (!result || previous.length === 0) return null
-  const isComparable = before && !hasOtherLength(cell, previous)
-  if (missesMore(result, before)) return isComparable && mayMissByChance(result, before) ? 'nowMisses' : 'worse'
-  if (!isComparable) return null
-  if (idsWith('held', result).some((objective) => before.verdicts[objective] === 'violated'))
-    return mayMissByChance(before, result) ? 'nowMeets' : 'better'
-  const gain = harmOf(before) - harmOf(result)
-  const noise = Math.max(CLEAR_POINTS, chancePoints(before.outage, result.outage))
-  if (Math.abs(gain) <= noise || worstVerdict([result]) === 'untested') return null
-  return gain > 0 ? 'better' : 'worse'
-}
-
-/**
- * For a cell that has come to miss an objective although it loses fewer requests: how many, before and now. A brief total
- * outage can be within an objective's tolerance, while a milder and longer one is not.
- */
-export function fewerLossesOf(cell: Cell, previous: readonly Cell[]): Record<'before' | 'now', number> | null {
-  const before = counterpartOf(cell, previous)?.result
-  const { result } = cell
-  if (!before || !result || hasOtherLength(cell, previous) || !missesMore(result, before)) return null
-  return result.losses.missed < before.losses.missed
-    ? { before: before.losses.missed, now: result.losses.missed }
-    : null
-}
-
-/** True if only success rates are missed in `missing` and not in `other`, and no route's losses differ by more than chance. */
-function mayMissByChance(missing: CaseResult, other: CaseResult): boolean {
-  const changed = missing.violations.filter(({ objective }) => other.verdicts[objective] !== 'violated')
-  if (changed.length === 0 || !changed.every(({ severity }) => isRate(severity))) return false
-  const isAlike = (a: Counts, b: Counts) => Math.abs(lostPercent(a) - lostPercent(b)) <= chancePoints(a, b)
-  const counterpart = ({ client, route }: Outage) =>
-    other.losses.routes.find((one) => one.client === client && one.route === route)
-  return (
-    !missing.collapse === !other.collapse &&
-    isAlike(missing.losses, other.losses) &&
-    missing.losses.routes.every((route) => isAlike(route, counterpart(route) ?? route))
-  )
-}
-
-function missesMore(result: CaseResult, before: CaseResult | null | undefined): boolean {
-  return idsWith('violated', result).some(
-    (objective) => before?.verdicts[objective] !== 'violated' && !result.sameWithoutFault.includes(objective),
-  )
 }
 
 export interface Conclusion {

@@ -8,14 +8,13 @@ import { defaultRun } from '../../../pattern-api/initialRuns.ts'
 import { type DesignJobResult, judgeDesign } from '../../../weakPoints/cases/judgeDesign.ts'
 import { createTable } from '../../../weakPoints/cases/table.ts'
 import { findWeakPoints } from '../../../weakPoints/findWeakPoints.ts'
+import { changeOf, fewerLossesOf } from './cellChanges.ts'
 import {
   type Cell,
   cellOfRun,
-  changeOf,
   conclude,
   countLongRuns,
   emptyCells,
-  fewerLossesOf,
   hasAllVerdicts,
   replayOf,
   statusOf,
@@ -126,6 +125,8 @@ function cellWith(verdicts: DesignJobResult['verdicts'], limit: DesignJobResult[
       verdicts,
       limit,
       passes: true,
+      missedAnyway: [],
+      usualLosses: HEALTHY.losses.overall,
       pileUp: null,
       outage: null,
       bystander: null,

@@ -26,6 +26,8 @@ const en = {
     `Since your change: ${better} clearly better, ${worse} clearly worse.`,
   otherLength:
     'The faults last until the design has reacted, so your change has altered their length. Only the verdicts are compared.',
+  cured: (objectives: string, mayBeChance: boolean) =>
+    `Without faults, the design now meets ${objectives}${mayBeChance ? ', possibly by chance' : ''}.`,
   worse: (cells: string) => `Worse than before: ${cells}.`,
   missesWithFewerLosses: (cell: string, before: number, now: number) =>
     `${cell} (now misses an objective, although failed or late requests drop from ${before} to ${now})`,
@@ -133,6 +135,8 @@ const fr: typeof en = {
     `Depuis votre modification : ${better} ${frFormat.plural(better, 'nette amélioration', 'nettes améliorations')}, ${worse} ${frFormat.plural(worse, 'nette régression', 'nettes régressions')}.`,
   otherLength:
     'Votre modification a changé la durée des pannes, qui laisse à l’architecture le temps de réagir. Seuls les verdicts sont comparés.',
+  cured: (objectives, mayBeChance) =>
+    `Sans panne, l’architecture respecte désormais ${objectives}${mayBeChance ? ', peut-être par hasard' : ''}.`,
   worse: (cells) => `Moins bien qu’avant : ${cells}.`,
   missesWithFewerLosses: (cell, before, now) =>
     `${cell} (un objectif est désormais manqué, même si les requêtes en échec ou en retard passent de ${before} à ${now})`,
