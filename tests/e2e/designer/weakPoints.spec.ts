@@ -406,15 +406,23 @@ test('a cell that would not last plays the longer fault that it states', async (
 test('a cache that outlasts its objective gets no tick, and its cure no arrow @exhaustive', async ({ page }) => {
   const panel = panelOf(page)
   const cached = (keys: number) =>
-    JSON.stringify(cachedDesign({ outerMs: 1000, staleMs: 400, keys, written: 'db' }, [{ kind: 'success', maxOutageMs: 20_000 }]))
+    JSON.stringify(
+      cachedDesign({ outerMs: 1000, staleMs: 400, keys, written: 'db' }, [{ kind: 'success', maxOutageMs: 20_000 }]),
+    )
   await dropFile(page, 'lucky.json', cached(100_000))
   await showTab(page, 'Weak points')
   await expect(panel).toContainText('With =, every objective is met, except the one on stale reads.')
-  await expect(panel.getByText(/a stale read is only a matter of time\. Try a TTL of 200\sms for outer\./)).toHaveCount(1)
+  await expect(panel.getByText(/a stale read is only a matter of time\. Try a TTL of 200\sms for outer\./)).toHaveCount(
+    1,
+  )
   await expect(panel.getByRole('button', { name: /objectives met/ })).toHaveCount(0)
 
   await dropFile(page, 'stale.json', cached(2))
   await showTab(page, 'Weak points')
+  // Only a full table is compared.
+  await expect(panel).toContainText('The headroom is only measured')
   await panel.getByRole('button', { name: 'Apply' }).click()
-  await expect(panel).toContainText(/Without faults, the design now meets “Reads at most 400\sms stale”\. Since your change: 0 clearly better/)
+  await expect(panel).toContainText(
+    /Without faults, the design now meets “Reads at most 400\sms stale”\. Since your change: 0 clearly better/,
+  )
 })
