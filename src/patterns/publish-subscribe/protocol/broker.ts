@@ -12,7 +12,7 @@ import type { Received } from '../../../sim/node.ts'
 import type { PubSubSettings } from '../parameters.ts'
 import { type Connection, checkSequence, type Numbered, numberPackets } from './connection.ts'
 import {
-  discardCopies,
+  discardSession,
   lowerQos,
   NEW_SESSION,
   publish,
@@ -114,9 +114,11 @@ function updatePeer(
 
 /** Ends a connection, and discards the session if it is clean. */
 function close(context: BrokerContext, client: string, peer: Peer): HandlerResult<BrokerContext> {
-  return peer.isClean
-    ? { update: { peers: withoutKey(context.peers, client) }, effects: discardCopies(peer.session, client) }
-    : updatePeer(context, client, { ...peer, line: null })
+  if (!peer.isClean) return updatePeer(context, client, { ...peer, line: null })
+  const { session, records } = discardSession(peer.session, client)
+  return session.out.size === 0
+    ? { update: { peers: withoutKey(context.peers, client) }, effects: records }
+    : updatePeer(context, client, { ...peer, session, line: null }, [], records)
 }
 
 function connect(
@@ -127,16 +129,13 @@ function connect(
   if (known?.line && message.line <= known.line.id) return {}
   const isSessionPresent = known !== undefined && !known.isClean && !message.clean
   const line = { id: message.line, sent: 0, received: message.place }
-  const { session, packets, records } = resume(isSessionPresent ? known.session : NEW_SESSION, context.settings, from)
-  const discarded = known && !isSessionPresent ? discardCopies(known.session, from) : undefined
+  const kept = isSessionPresent
+    ? { session: known.session, records: [] }
+    : discardSession(known?.session ?? NEW_SESSION, from)
+  const { session, packets, records = [] } = resume(kept.session, context.settings, from)
   const peer = { session, isClean: message.clean, line, lastPacketAt: elapsed }
-  return updatePeer(
-    context,
-    from,
-    peer,
-    [{ type: 'CONNACK', present: isSessionPresent }, ...packets],
-    discarded ?? records,
-  )
+  const connack = { type: 'CONNACK', present: isSessionPresent } as const
+  return updatePeer(context, from, peer, [connack, ...packets], [...kept.records, ...records])
 }
 
 /** Updates the retained message, and sends a copy to each subscription. */

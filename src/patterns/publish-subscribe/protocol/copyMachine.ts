@@ -46,12 +46,18 @@ export const copyMachine = setup({
       },
     },
     awaitingPuback: { on: { PUBACK: 'delivered', CONNECT: { actions: 'sendPublish' }, discard: 'dropped' } },
-    awaitingPubrec: { on: { PUBREC: 'awaitingPubcomp', CONNECT: { actions: 'sendPublish' }, discard: 'dropped' } },
+    awaitingPubrec: {
+      on: {
+        PUBREC: { target: 'awaitingPubcomp', actions: 'sendPubrel' },
+        CONNECT: { actions: 'sendPublish' },
+        discard: 'dropped',
+      },
+    },
     awaitingPubcomp: {
       on: {
         PUBCOMP: 'delivered',
         CONNECT: [{ guard: 'releaseOnly', actions: 'sendPubrel' }, { actions: 'sendPublish' }],
-        PUBREC: {},
+        PUBREC: { actions: 'sendPubrel' },
         discard: 'dropped',
       },
     },

@@ -90,7 +90,7 @@ function step(to: string, copy: Outgoing, event: CopyEvent) {
   )
   const hasEnded = state === 'sent' || state === 'delivered' || state === 'dropped'
   const kept = hasEnded ? undefined : { ...copy, wasSent: state !== 'unsent', isReceived: state === 'awaitingPubcomp' }
-  return { packets, kept, records }
+  return { state, packets, kept, records }
 }
 
 export function publish(session: Session, content: Content, qos: Qos, isConnected: boolean, to = ''): SessionResult {
@@ -114,9 +114,13 @@ export function resume(session: Session, { releaseOnly }: PubSubSettings, to = '
   }
 }
 
-/** Returns the records of the copies that end with a clean session. */
-export function discardCopies({ out }: Session, to: string): Effect[] {
-  return out.values().flatMap((copy) => step(to, copy, { type: 'discard' }).records)
+/** Ends a clean session. Returns a new one, with any copy that its chart has not dropped. */
+export function discardSession({ out }: Session, to: string): Required<Pick<SessionResult, 'session' | 'records'>> {
+  const steps = out.values().map((copy) => step(to, copy, { type: 'discard' }))
+  return {
+    session: { ...NEW_SESSION, out: asSent(steps.flatMap(({ kept }) => kept ?? [])) },
+    records: steps.flatMap(({ records }) => records),
+  }
 }
 
 /** Returns the records of the copies in a session that was read from the disk. */
@@ -127,11 +131,11 @@ export function recoverCopies({ out }: Session, to: string): Effect[] {
 /** Passes an acknowledgement to the copy with its packet id. */
 function acknowledge(session: Session, type: 'PUBACK' | 'PUBREC' | 'PUBCOMP', id: number, to: string): SessionResult {
   const copy = session.out.get(id)
-  const { kept, records = [] } = copy ? step(to, copy, { type }) : {}
+  const { state, packets = [], kept, records = [] } = copy ? step(to, copy, { type }) : {}
   const after = withOutgoing(session, id, kept)
-  // A PUBREC always gets its PUBREL, which lets the recipient forget the id.
-  if (type === 'PUBREC') return { session: after, packets: [{ type: 'PUBREL', id }], records }
-  return { session: after, packets: [], acknowledged: id, records }
+  // A PUBREC that no copy awaits still gets its PUBREL, which lets the recipient forget the id.
+  if (type === 'PUBREC' && records.length === 0) return { session: after, packets: [{ type: 'PUBREL', id }] }
+  return { session: after, packets, records, ...(state === 'delivered' && { acknowledged: id }) }
 }
 
 export function receivePacket(session: Session, packet: Publish | DeliveryStep, to = ''): SessionResult {

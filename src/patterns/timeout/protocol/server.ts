@@ -8,7 +8,7 @@
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { admit, type Pool, removeJob } from '../../../pattern-parts/algorithms/threadPool.ts'
 import type { Effect } from '../../../pattern-parts/node/effects.ts'
-import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { type HandlerResult, inOrder, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
 import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { Received } from '../../../sim/node.ts'
@@ -82,30 +82,28 @@ function acceptRequest(
 }
 
 /** Passes an event to the chart of its call, and does what the call's new state requires. */
-function advance(
-  context: ChainServerContext,
-  call: number,
-  event: RequestEvent,
-  { elapsed, random }: ServerEvent,
-): Result {
+function advance(context: ChainServerContext, call: number, event: RequestEvent, trigger: ServerEvent): Result {
   const job = findJob(context, call)
   if (!job) return {}
   const { state, records } = step(job, event)
   if (state === job.state) return {}
-  if (state === 'forwarded') return forward(context, job, elapsed, records)
+  if (state === 'forwarded') return forward(context, job, trigger.elapsed, records)
+  if (state === 'working')
+    return {
+      update: { running: context.running.map((other) => (other === job ? { ...job, state } : other)) },
+      effects: [...records, startWork(context, job, trigger.random)],
+    }
   const reply = state === 'dropped' ? [] : [send(job.from, { type: state === 'answered' ? 'response' : 'error', call })]
-  const { update, effects = [] } = freeWorker(context, job, random)
-  return {
-    update: { ...update, done: context.done + (state === 'answered' ? 1 : 0) },
-    effects: [
-      ...records,
-      cancelTimer('worked', call),
-      cancelTimer('callTimeout', call),
-      cancelTimer('deadline', call),
-      ...reply,
-      ...effects,
-    ],
+  const timers = [cancelTimer('worked', call), cancelTimer('callTimeout', call), cancelTimer('deadline', call)]
+  const { next, running, waiting } = removeJob(context, job)
+  const ended = {
+    update: { running, waiting, done: context.done + (state === 'answered' ? 1 : 0) },
+    effects: [...records, ...timers, ...reply],
   }
+  // If the call had a thread, the oldest queued one takes it.
+  return next
+    ? inOrder(context, ended, (current) => advance(current, next.call, { type: 'workerFreed' }, trigger))
+    : ended
 }
 
 function forward(context: ChainServerContext, job: Job, elapsed: number, records: readonly Effect[]): Result {
@@ -123,17 +121,6 @@ function forward(context: ChainServerContext, job: Job, elapsed: number, records
       }),
       ...(hasOwnTimeout ? [startTimer(settings.serverTimeout, 'callTimeout', call)] : []),
     ],
-  }
-}
-
-/** Removes a job that has ended. If it had a thread, the oldest queued job takes it. */
-function freeWorker(context: ChainServerContext, job: Job, random: number): Result {
-  const { next, running, waiting } = removeJob(context, job)
-  if (!next) return { update: { running, waiting } }
-  const { records } = step(next, { type: 'workerFreed' })
-  return {
-    update: { running: running.map((other) => (other === next ? { ...next, state: 'working' } : other)), waiting },
-    effects: [...records, startWork(context, next, random)],
   }
 }
 
