@@ -42,6 +42,7 @@ export const peerMachine = setup({
       },
     },
     suspected: { on: { ack: clear, check: declareDead } },
+    // Simplified: SWIM no longer pings a dead member, which has to rejoin.
     dead: { on: { heartbeat: 'alive', ack: clear } },
   },
 })

@@ -7,8 +7,8 @@ export const messageInstances: Instances = {
   machine: messageMachine,
   name: (id) => ({ en: `Message ${id}`, fr: `Message ${id}` }),
   describeValues: ({ received, holder }: MessageValues, { nameOf }) => [
-    { en: `deliveries: ${received}`, fr: `livraisons : ${received}` },
-    ...(holder === null ? [] : [{ en: `delivered to: ${nameOf(holder)}`, fr: `livré à : ${nameOf(holder)}` }]),
+    { en: `deliveries: ${received}`, fr: `livraisons : ${received}` },
+    ...(holder === null ? [] : [{ en: `delivered to: ${nameOf(holder)}`, fr: `livré à : ${nameOf(holder)}` }]),
   ],
   states: {
     visible: { title: { en: 'visible', fr: 'visible' }, tone: 'waiting' },

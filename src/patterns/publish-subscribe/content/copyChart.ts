@@ -7,8 +7,8 @@ const SEND = {
   fr: 'envoie PUBLISH, dès que l’abonné est connecté',
 }
 const RESEND = {
-  en: 'reconnection: sends PUBLISH again, as a duplicate',
-  fr: 'reconnexion : renvoie PUBLISH, marqué comme doublon',
+  en: 'a persistent session resumes: resends PUBLISH as a duplicate',
+  fr: 'reprise d’une session persistante : renvoie PUBLISH en doublon',
 }
 const DISCARD = { en: 'a session that is not persistent ends', fr: 'fin d’une session non persistante' }
 
@@ -46,8 +46,8 @@ export const copyInstances: Instances = {
   arrows: ({ releaseOnly }) => ({
     'unsent -> dropped': { en: 'QoS 0: the subscriber is offline', fr: 'QoS 0 : l’abonné est déconnecté' },
     'unsent -> unsent: publish': {
-      en: 'subscriber offline: its session keeps the copy',
-      fr: 'abonné déconnecté : sa session garde la copie',
+      en: 'subscriber offline: only a persistent session keeps it',
+      fr: 'abonné déconnecté : seule une session persistante la garde',
     },
     'unsent -> sent': {
       en: 'QoS 0: sends PUBLISH, and waits for nothing',
@@ -68,7 +68,10 @@ export const copyInstances: Instances = {
     },
     'awaitingPubrec -> dropped': DISCARD,
     'awaitingPubcomp -> awaitingPubcomp: CONNECT': releaseOnly
-      ? { en: 'reconnection: sends only PUBREL again', fr: 'reconnexion : ne renvoie que PUBREL' }
+      ? {
+          en: 'a persistent session resumes: resends only PUBREL',
+          fr: 'reprise d’une session persistante : ne renvoie que PUBREL',
+        }
       : RESEND,
     'awaitingPubcomp -> awaitingPubcomp: PUBREC': {
       en: 'another PUBREC: sends PUBREL again',

@@ -16,8 +16,8 @@ export const requestInstances: Instances = {
   describeValues: ({ kind, replies, needed }: RequestValues) => {
     const quorum = `${kind === 'read' ? 'R' : 'W'} = ${needed}`
     return [
-      { en: `replies: ${replies}`, fr: `réponses : ${replies}` },
-      { en: `quorum: ${quorum}`, fr: `quorum : ${quorum}` },
+      { en: `replies: ${replies}`, fr: `réponses : ${replies}` },
+      { en: `quorum: ${quorum}`, fr: `quorum : ${quorum}` },
     ]
   },
   causes: { reply: ['WRITE_ACK', 'READ_RESPONSE'], repaired: ['REPAIR_ACK'] },

@@ -1,6 +1,7 @@
 // The statechart of a consumer group, with the states of Kafka's classic protocol (ClassicGroupState). The coordinator runs
 // an instance of it for each group. Its context is the group after the change of members that an event reports.
-// Simplified: there is no CompletingRebalance, because the coordinator assigns the partitions itself.
+// Simplified: there is no CompletingRebalance, because the coordinator assigns the partitions itself. During the initial delay,
+// members wait in Empty, whereas Kafka's group is already in PreparingRebalance.
 import { setup } from 'xstate'
 import { instanceChart, reducerActions } from '../../../../pattern-parts/node/instances.ts'
 import type { Group } from './groups.ts'
