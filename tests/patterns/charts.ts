@@ -15,7 +15,8 @@ export interface ShownChart extends ChartOfRun {
 }
 
 export function listCharts(pattern: Pattern): ShownChart[] {
-  const all = listMachines(pattern).flatMap((charted) => chartsOf(pattern, charted))
+  const shown = listMachines(pattern).filter(({ owner }) => !pattern.roles[owner]?.instances?.standsAlone)
+  const all = shown.flatMap((charted) => chartsOf(pattern, charted))
   const keys = all.map(({ owner, chart, content }) => JSON.stringify([owner, chart, content.arrows]))
   return all.filter((_, index) => keys.indexOf(keys[index] as string) === index)
 }

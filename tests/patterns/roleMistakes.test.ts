@@ -97,8 +97,8 @@ describe('the checks report', () => {
   test('an arrow that has no words with some setting', () => {
     const { breaker } = circuitBreaker.roles
     assert(breaker)
-    const arrows: Role['arrows'] = (settings, variant) => {
-      const words = breaker.arrows?.(settings, variant) ?? {}
+    const arrows: Role['arrows'] = (settings, variant, lines) => {
+      const words = breaker.arrows?.(settings, variant, lines) ?? {}
       return settings.breaker ? words : withoutKey(words, 'closed -> forcedClosed')
     }
     expect(

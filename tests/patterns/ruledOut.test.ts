@@ -88,13 +88,10 @@ test('a wrong declaration is reported', () => {
 })
 
 test('a derived arrow that its role’s words leave out is reported', () => {
-  const pattern = patterns.find(({ card }) => card.id === 'paxos')
-  assert(pattern?.roles.acceptor)
-  const acceptor = {
-    ...pattern.roles.acceptor,
-    arrows: () => ({ 'idle -> promised': { en: 'promises', fr: 'promet' } }),
-  }
+  const pattern = patterns.find(({ card }) => card.id === 'two-phase-locking')
+  assert(pattern?.roles.client)
+  const client = { ...pattern.roles.client, arrows: () => ({ 'idle -> waiting': { en: 'asks', fr: 'demande' } }) }
   expect(
-    findRuledOutTaken({ ...pattern, roles: { acceptor } }, simulateSituation(pattern, 'value-survives')),
-  ).toContainEqual(expect.stringMatching(/“acceptor”.* takes “promised: .*-> accepted”/))
+    findRuledOutTaken({ ...pattern, roles: { client } }, simulateSituation(pattern, 'phantom-deadlock')),
+  ).toContainEqual(expect.stringMatching(/“client”.* takes “waiting: .*-> working”/))
 })

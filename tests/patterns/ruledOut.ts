@@ -49,7 +49,9 @@ export function choicesFor(pattern: Pattern, { possible, arrows }: ChartDisplay)
   return pattern.variants.flatMap(({ id: variant }) => {
     const answerTo = (parameters: Settings) => {
       const settings = resolveSettings(pattern, variant, parameters)
-      return JSON.stringify([SCRIPTS.map((lines) => possible?.(settings, variant, lines)), arrows?.(settings, variant)])
+      return JSON.stringify(
+        SCRIPTS.map((lines) => [possible?.(settings, variant, lines), arrows?.(settings, variant, lines)]),
+      )
     }
     const byAnswer = new Map<string, Settings>([[answerTo({}), {}]])
     const offered = pattern.parameters.filter((parameter) => appliesToVariant(parameter, variant))

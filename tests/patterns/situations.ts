@@ -42,6 +42,7 @@ import { testFigures } from './figures.ts'
 import { findGrammarFaults } from './grammar.ts'
 import { testHarms } from './harms.ts'
 import { testImpacts } from './impacts.ts'
+import { findInstanceProblems } from './instances.ts'
 import { loadPicture, toRecordedRun } from './pictures.ts'
 import { chartWith, findRuledOutTaken, wholeCoverage } from './ruledOut.ts'
 import { type PictureSample, samplesAt } from './sample.ts'
@@ -78,6 +79,7 @@ export function testSituations(pattern: Pattern): (id: string) => ChartedResult 
         expect(findUndeclaredDisks(pattern, result), 'Set `usesDisk` on these roles.').toEqual([])
         expect(findUnexplainedStateChanges(pattern, result)).toEqual([])
         expect(findRuledOutTaken(pattern, result)).toEqual([])
+        expect(findInstanceProblems(result)).toEqual([])
         expect(findUndeclaredNearMisses(pattern, result)).toEqual([])
       },
     )
@@ -223,6 +225,7 @@ function expectTransitionsCovered(pattern: Pattern): void {
       ...result.trace.filter(({ type }) => type === 'limit'),
       ...findGuaranteeViolations(pattern, result).map((claim) => `${claim} is violated although its assumptions hold.`),
       ...findRuledOutTaken(pattern, result),
+      ...findInstanceProblems(result),
       ...findMissedTargets(pattern, run.reaches ?? {}, wholeCoverage(pattern, result)),
     ]
     expect.soft(problems, `${file}, run ${index + 1}`).toEqual([])

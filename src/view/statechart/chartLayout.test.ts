@@ -320,7 +320,8 @@ describe('nested states', () => {
 test.each([
   'leader-election, raftNode, raft {}',
   'circuit-breaker, breaker, rate {}',
-  'two-phase-commit, participant, presumed-nothing {}',
+  'two-phase-commit, coordinatorInstance, presumed-nothing {}',
+  'two-phase-commit, participantInstance, presumed-nothing {}',
   'saga, orchestratorInstance, orchestration {}',
   'retry, service, immediate {}',
 ])('no arrows cross in %s', (title) => {

@@ -17,7 +17,7 @@ export function chartOfRun(
   settings: Settings,
   { variant, interventions, program }: Pick<Run, 'variant' | 'interventions' | 'program'>,
 ): ChartOfRun {
-  const words = arrows?.(settings, variant)
+  const words = arrows?.(settings, variant, interventions)
   const whole = applyWords(ofMachine, words ?? {})
   // A learner's program can send what the settings would rule out.
   const isNarrowed = possible && program === undefined

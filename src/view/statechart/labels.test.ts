@@ -26,9 +26,13 @@ async function draw(patternId: string, roleId: string, options: Options = {}) {
   assert(pattern && role)
   const { variant = pattern.variants[0]?.id ?? '', parameters = {}, hasOperator = false, lang = 'en' } = options
   const settings = resolveSettings(pattern, variant, parameters)
-  const chart = chartWith(role, settings, { variant, interventions: SCRIPTS[Number(hasOperator)] ?? [] })
+  const interventions = SCRIPTS[Number(hasOperator)] ?? []
+  const chart = chartWith(role, settings, { variant, interventions })
   assert(chart)
-  const labeller = createLabeller({ states: role.states, arrows: role.arrows?.(settings, variant) }, lang)
+  const labeller = createLabeller(
+    { states: role.states, arrows: role.arrows?.(settings, variant, interventions) },
+    lang,
+  )
   const { layout } = fitFullChart(chart, labeller, CHART_FRAME)
   const context = { chart, layout, labeller, texts: statechartTexts[lang], active: new Set<string>() }
   return {
@@ -121,10 +125,10 @@ test('a derived chart has words on its states, and only on the arrows that are n
 })
 
 test('a derived chart whose arrows have words draws no others', async () => {
-  const { arrows, names } = await draw('paxos', 'acceptor')
-  expect(Object.keys(arrows).sort()).toEqual(['idle -> accepted', 'idle -> promised', 'promised -> accepted'])
+  const { arrows, names } = await draw('peer-to-peer', 'peer', { variant: 'push', parameters: { keepTelling: false } })
+  expect(Object.keys(arrows).sort()).toEqual(['informed -> tired', 'tired -> informed', 'unaware -> informed'])
   expect(Object.values(arrows)).not.toContain('')
-  expect(names[1]).toMatch(/^promised, refuses ballots below its latest promise\. .*accepted: receives Accept/)
+  expect(names[1]).toMatch(/^has an update, passes it on to its neighbours\. .*stopped gossiping: is told/)
 })
 
 test('a role that has no words yet shows its identifiers', async () => {

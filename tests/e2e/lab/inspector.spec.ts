@@ -47,13 +47,14 @@ test('a statechart shows the current state, the last transition and its trigger 
   await expect(inspector.getByRole('heading', { name: labels.inspector.timers })).toBeVisible()
 })
 
-test('the coordinator’s last transition names its transfer @exhaustive', async ({ page }) => {
+test('the coordinator offers only the chart of a transaction, which it names @exhaustive', async ({ page }) => {
   const lab = labOf(page)
   await lab.open(
     '#/two-phase-commit?do=ask+client+transfer+from=a+to=b+amount=10+at+100ms&requestRate=0&until=2s&at=2s',
   )
   await inspect(lab, 'coordinator')
-  await expect(statechartOf(lab, 'coordinator')).toContainText('committing (t1) → done')
+  await expect(lab.inspector.getByRole('figure', { name: 'Transaction t1' })).toContainText('decided → committed')
+  await expect(statechartOf(lab, 'coordinator')).toHaveCount(0)
 })
 
 test('statechart coverage counts the states and transitions reached so far, except derived transitions @exhaustive', async ({

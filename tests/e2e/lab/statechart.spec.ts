@@ -34,7 +34,7 @@ for (const language of sample(['fr', 'en'] as const))
     for (const [pattern, node, boxes] of [
       ['circuit-breaker', 'breaker', 3],
       ['consensus', 's1', 4],
-      ['two-phase-commit', 'coordinator', 5],
+      ['two-phase-commit', 'coordinator', 6],
       ['two-phase-commit', 'p1', 4],
       ['saga', 'orchestrator', 5],
       ['message-queue', 'queue', 4],

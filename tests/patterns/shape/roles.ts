@@ -18,10 +18,16 @@ export function findRoleProblems(pattern: Pattern): string[] {
   return [
     ...listMachines(pattern).flatMap(({ owner, machine, display }) => checkStateStyles(owner, machine, display.states)),
     ...findChartWordProblems(pattern),
+    ...Object.entries(pattern.roles).flatMap(([id, role]) => checkSingleBox(id, role)),
     ...pattern.variants.flatMap(({ id }) =>
       [checkTopology, checkNodeNames, checkCharts].flatMap((check) => check(pattern, id)),
     ),
   ]
+}
+
+function checkSingleBox(id: string, { instances, states }: Role): string[] {
+  if (!instances || instances.standsAlone || Object.keys(states).length > 1) return []
+  return [`Role “${id}”: its own chart is a single box. Set \`standsAlone\` in its \`instances\`.`]
 }
 
 export function checkStateStyles(role: string, machine: Role['machine'], styles: Role['states']): string[] {

@@ -138,12 +138,18 @@ const projector = defineRole({
     current: { title: { en: 'up to date', fr: 'à jour' }, tone: 'good' },
     behind: { title: { en: 'catching up', fr: 'en rattrapage' }, tone: 'trying' },
   },
-  arrows: ({ catchUp }) => ({
+  arrows: ({ catchUp }, _, lines) => ({
     'starting -> behind': { en: 'resumes from its checkpoint', fr: 'reprend à son checkpoint' },
     'starting -> current': { en: 'starts without catching up', fr: 'démarre sans rattrapage' },
     'current -> behind': catchUp
       ? { en: 'is notified, or polls the event store', fr: 'est notifié, ou interroge l’event store' }
       : { en: 'is notified of an event', fr: 'est notifié d’un événement' },
+    ...(lines.some(({ kind }) => kind === 'do') && {
+      'current -> behind': {
+        en: 'looks for new events, or rebuilds',
+        fr: 'cherche de nouveaux événements, ou reconstruit',
+      },
+    }),
     'behind -> current': catchUp
       ? { en: 'every known event is applied', fr: 'tous les événements connus sont appliqués' }
       : { en: 'delivers the events, or gives up', fr: 'livre les événements, ou renonce' },

@@ -1,6 +1,7 @@
 // What the lesson says about its figures, and about the runs that its answers link to.
 import type { AnswerChecks, FigureChecks, LinkChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { openInstancesAt } from '../../../pattern-parts/testing/instances.ts'
 import { type IdempotenceTrace, isReplayed, isRequest } from '../protocol/trace.ts'
 import { balance, hasNewAddress, hasSucceeded, isDepositedOnce, isDepositedTwice } from './walkthroughs/measurements.ts'
 
@@ -68,6 +69,8 @@ export const answerChecks: AnswerChecks = [
 ]
 
 export const linkChecks: LinkChecks<IdempotenceTrace> = {
+  'Open a run just after a conflict': (now) =>
+    hasConflict(now) && String(openInstancesAt(now, 'service')) === 'k1: inProgress',
   'runs every copy': isDepositedTwice,
   'resends its stored response': (end) => hasReplayed(end) && isDepositedOnce(end),
 }

@@ -6,6 +6,7 @@ import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import { clientOptions } from '../protocol/client.ts'
 import { serviceFields, serviceOptions } from '../protocol/service.ts'
+import { keyInstances } from './keyChart.ts'
 
 const client = createClientRole({
   ...clientOptions,
@@ -54,6 +55,7 @@ const server = createServerRole({
 
 const service = defineRole({
   ...server,
+  instances: keyInstances,
   syncMs: 10,
   show: serviceFields.show,
   fields: {

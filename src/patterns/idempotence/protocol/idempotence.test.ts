@@ -1,6 +1,7 @@
 // Checks the rules of draft-ietf-httpapi-idempotency-key-header-07, §2.6 and §2.7, including simultaneous requests and
 // a crash between the two writes.
 import { describe, expect, test } from 'vitest'
+import { statesOfInstance } from '../../../pattern-parts/testing/instances.ts'
 import { simulateSituation, simulateSpec } from '../../../pattern-parts/testing/simulate.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import pattern from '../pattern.ts'
@@ -102,4 +103,18 @@ test('a late retry restores the old address', () => {
   const { trace } = simulateSituation(pattern, 'old-address-back')
   const last = trace.findLast((event) => event.type === 'disk.written' && event.key === 'email')
   expect(last).toMatchObject({ value: { value: 'b@x.fr' } })
+})
+
+test.each([
+  ['together', ['unknown', 'inProgress', 'unknown', 'inProgress', 'done']],
+  ['keyFirst', ['unknown', 'inProgress', 'recovered inProgress', 'inProgress']],
+  ['keyLast', ['unknown', 'unknown', 'unknown', 'unknown', 'done']],
+])('%s: the key’s chart shows what a crash during the request leaves of it', (variant, states) => {
+  const interventions = [
+    ...requests('add key=a at 0ms', 'add key=a at 500ms'),
+    'crash service at 200ms',
+    'restart service at 300ms',
+  ]
+  const { trace } = simulateSpec(pattern, { variant, parameters: ONE_ATTEMPT, interventions, untilMs: 2000 })
+  expect(statesOfInstance(trace, 'service', 'a')).toEqual(states)
 })

@@ -26,8 +26,9 @@ export function validate(request: Request, isKeyRequired: boolean): Body<Reply> 
   return isKeyRequired && key === undefined ? BAD_REQUEST : null
 }
 
-export function respondToKnownKey(request: Request, { print, answer }: KeyRecord): Body<Reply> {
-  if (print !== fingerprintOf(request)) return { type: 'error', status: 422, permanent: true }
-  if (answer === null) return { type: 'conflict', status: 409 }
-  return { type: 'response', status: 200, value: answer, replayed: true }
-}
+/** The responses to a request whose key is known. keyMachine.ts chooses among them. */
+export const RESPONSES = {
+  respondMismatch: () => ({ type: 'error', status: 422, permanent: true }),
+  respondConflict: () => ({ type: 'conflict', status: 409 }),
+  replay: (answer) => ({ type: 'response', status: 200, value: answer as number | string, replayed: true }),
+} satisfies Record<string, (answer: KeyRecord['answer']) => Body<Reply>>

@@ -1,9 +1,10 @@
 // The service stores a customer's email address and balance on its disk, along with the idempotency keys. The variant
-// decides when a key is stored: in the same transaction as the effect, before it, or after it.
+// decides when a key is stored: in the same transaction as the effect, before it, or after it. The life of a key is in keyMachine.ts.
 // Simplified: a failed request changes nothing and leaves its key unused, as in Stripe's API v2 (v1 stores errors too).
 
 import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
 import { SYNC } from '../../../pattern-parts/node/effects.ts'
+import { withValues } from '../../../pattern-parts/node/instances.ts'
 import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import {
   type ExtraHandlers,
@@ -15,9 +16,10 @@ import {
 import { merge } from '../../../sim/merge.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received } from '../../../sim/node.ts'
-import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
+import { EMPTY, entriesIn, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { IdempotenceSettings } from '../parameters.ts'
-import { fingerprintOf, type KeyRecord, respondToKnownKey, validate } from './keys.ts'
+import { type KeyEvent, keyChart } from './keyMachine.ts'
+import { fingerprintOf, type KeyRecord, RESPONSES, validate } from './keys.ts'
 import { type IdempotenceTrace, type Request, send } from './trace.ts'
 
 export const INITIAL_ACCOUNT = { email: 'a@x.fr', balance: 100 } as const
@@ -83,6 +85,17 @@ const withKey = (account: Account, key: string, record: KeyRecord): Account => (
 
 const writeKey = (key: string, record: KeyRecord) => keyRecords.write(KEY_PREFIX + key, record)
 
+function stateOf(record: KeyRecord | undefined) {
+  if (!record) return 'unknown'
+  return record.answer === null ? 'inProgress' : 'done'
+}
+
+function step({ variant, keys }: Account, key: string, event: KeyEvent) {
+  const record = lookUp(keys, key)
+  const { state, actions, records } = keyChart.step(key, stateOf(record), { variant, record }, event)
+  return { state, actions, records, answer: record?.answer ?? null }
+}
+
 /** Deduplicates requests before they reach a worker. */
 const deduplicate: ExtraHandlers<Account, IdempotenceSettings> = (accept) => {
   const checkKey = (context: ServerContext<Account, IdempotenceSettings>, received: Received<Request>) => {
@@ -92,15 +105,21 @@ const deduplicate: ExtraHandlers<Account, IdempotenceSettings> = (accept) => {
     const error = validate(message, context.settings.key)
     if (error) return { effects: [send(from, { ...error, call, attempt })] }
     if (key === undefined) return accept(context, received)
-    const record = lookUp(account.keys, key)
-    if (record) return { effects: [send(from, { ...respondToKnownKey(message, record), call, attempt })] }
+    const print = fingerprintOf(message)
+    const { state, actions, records, answer } = step(account, key, { type: 'request', print })
+    const [action] = actions
+    if (action)
+      return {
+        effects: [send(from, { ...RESPONSES[action](answer), call, attempt }), ...withValues(records, { answer })],
+      }
     const accepted = accept(context, received)
-    if (!accepted.update || fail || account.variant === 'keyLast') return accepted
-    const inProgress = { print: fingerprintOf(message), answer: null }
-    const effects = account.variant === 'keyFirst' ? [writeKey(key, inProgress), SYNC] : []
+    if (!accepted.update || fail) return accepted
+    const effects = [...(accepted.effects ?? []), ...withValues([keyChart.start(key, call), ...records], { answer })]
+    if (state !== 'inProgress') return { update: accepted.update, effects }
+    const inProgress = { print, answer: null }
     return {
       update: { ...accepted.update, data: withKey(account, key, inProgress) },
-      effects: [...effects, ...(accepted.effects ?? [])],
+      effects: account.variant === 'keyFirst' ? [writeKey(key, inProgress), SYNC, ...effects] : effects,
     }
   }
   return { set: checkKey, add: checkKey }
@@ -120,11 +139,12 @@ const logic: ServerLogic<Account, IdempotenceSettings, IdempotenceTrace> = {
     const fields = { value }
     if (key === undefined) return { data: after, fields, effects: [writeValue, SYNC] }
     const record = { print: fingerprintOf(request), answer: value }
+    const { records } = step(account, key, { type: 'applied' })
     const syncBetween = account.variant === 'together' ? [] : [SYNC]
     return {
       data: withKey(after, key, record),
       fields,
-      effects: [writeValue, ...syncBetween, writeKey(key, record), SYNC],
+      effects: [writeValue, ...syncBetween, writeKey(key, record), SYNC, ...withValues(records, { answer: value })],
     }
   },
 }
@@ -135,6 +155,12 @@ const FAILED = { type: 'error', status: 503 } as const
 export const serviceOptions: ServerOptions<Account, IdempotenceSettings, IdempotenceTrace> = {
   extraHandlers: deduplicate,
   logic,
+  lifecycle: {
+    onStart: ({ data }) =>
+      entriesIn(data.keys).flatMap(([key, record]) =>
+        withValues([keyChart.recover(key, stateOf(record))], { answer: record.answer }),
+      ),
+  },
   responses: { set: DONE, add: DONE },
   errors: { set: FAILED, add: FAILED },
 }

@@ -7,6 +7,7 @@ export const GROUP_NAMES = { g1: { en: 'Group A', fr: 'Groupe A' }, g2: { en: 'G
 export const groupInstances: Instances = {
   title: { en: 'Group', fr: 'Groupe' },
   machine: groupMachine,
+  standsAlone: true,
   opensFrom: ['consumer'],
   name: (id) => GROUP_NAMES[id as keyof typeof GROUP_NAMES],
   states: {

@@ -14,5 +14,23 @@ export const coverage: TestCoverage = {
       interventions: ['ask p2 propose at 100ms', 'ask p1 propose at 200ms'],
       untilMs: 500,
     },
+    {
+      reaches: { acceptorInstance: ['idle: on Accept -> accepted'] },
+      parameters: { jitter: 0 },
+      interventions: ['ask p1 propose at 100ms', 'cut p1->a3 from 0s to 110ms'],
+      untilMs: 500,
+    },
+    {
+      reaches: { acceptorInstance: ['promised: on Prepare', 'accepted: on Prepare', 'accepted: on Accept'] },
+      interventions: ['duplicate 100% on * from 0s', 'ask p1 propose at 100ms', 'ask p2 propose at 500ms'],
+      untilMs: 1000,
+    },
+    {
+      // Acceptor 3 gets the lower ballot's Prepare after a promise, and its Accept after a vote.
+      reaches: { acceptorInstance: ['promised: on Prepare [lowerBallot]', 'accepted: on Accept [lowerBallot]'] },
+      parameters: { jitter: 0, latency: 50 },
+      interventions: ['delay +250ms on p1->a3 from 0s', 'ask p1 propose at 100ms', 'ask p2 propose at 300ms'],
+      untilMs: 1000,
+    },
   ],
 }

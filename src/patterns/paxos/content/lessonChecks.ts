@@ -88,6 +88,8 @@ export const showMeChecks: ShowMeChecks = {
 }
 
 export const linkChecks: LinkChecks = {
-  'Open that run after the second ballot': ({ nodes: { a3 } }) =>
-    a3?.state === 'accepted' && acceptorFields.of(a3).acceptedBallot === 12,
+  'Open that run just after this promise': ({ nodes: { a2 } }) => {
+    const { promised, acceptedBallot, acceptedValue } = acceptorFields.of(a2)
+    return promised === 12 && acceptedBallot === 11 && acceptedValue === 'A'
+  },
 }

@@ -36,7 +36,7 @@ const peer = defineRole({
     informed: {
       title: { en: 'has an update', fr: 'avec une mise à jour' },
       tone: 'good',
-      condition: { en: 'passes it on, ignores duplicates', fr: 'la transmet, ignore les doublons' },
+      condition: { en: 'passes it on to its neighbours', fr: 'la transmet à ses voisins' },
     },
     tired: {
       title: { en: 'stopped gossiping', fr: 'ne diffuse plus' },

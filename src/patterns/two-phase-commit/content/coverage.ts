@@ -1,4 +1,4 @@
-// Short runs for the transitions that no situation takes.
+// Short runs for the transitions that no situation takes, and for the late and repeated messages that no chart shows.
 import type { TestCoverage } from '../../../pattern-api/testCoverage.ts'
 import { TRANSFER } from './situations.ts'
 
@@ -24,28 +24,14 @@ export const coverage: TestCoverage = {
   runs: [
     {
       reaches: {
-        coordinator: [
-          'any state: on voteTimeout',
-          'any state: on ackTimeout',
-          'waiting: on voteTimeout [oldest] -> aborting',
-          'done: always [abortUnfinished] -> aborting',
-        ],
-        participant: ['aborted: on PREPARE', 'aborted: on GLOBAL_ABORT [decidedBefore]', 'aborted: on GLOBAL_ABORT'],
+        coordinatorInstance: ['waiting: on voteTimeout -> aborting', 'aborting: on ACK', 'aborting: on resend'],
       },
       parameters: { voteTimeout: 1 },
       interventions: ['fail 100% at p2 from 980ms to 1.03s', 'cut coordinator->* from 1.2s to 1.4s'],
       untilMs: 2000,
     },
     {
-      reaches: {
-        coordinator: ['init: on request [stale]'],
-        participant: [
-          'prepared: on PREPARE',
-          'prepared: on GLOBAL_ABORT [decidedBefore]',
-          'prepared: on GLOBAL_ABORT',
-          'aborted: on DECISION_REQUEST',
-        ],
-      },
+      // A stale request, and late messages while a bank is in doubt.
       parameters: { participants: 2, cooperativeTermination: true, lockTimeout: 0, latency: 0 },
       interventions: [
         'delay +3s on p2->* from 100ms to 200ms',
@@ -57,38 +43,30 @@ export const coverage: TestCoverage = {
       untilMs: 2000,
     },
     {
-      reaches: {
-        coordinator: ['any state: on request [repeated]'],
-        participant: ['prepared: on PREPARE [old]', 'committed: on PREPARE [old]'],
-      },
+      // Every message of the coordinator arrives twice.
       variant: 'presumed-abort',
       seed: 8,
       interventions: ['reorder on coordinator->* from 0s', 'duplicate 100% on coordinator--* from 0s'],
       untilMs: 500,
     },
     {
-      reaches: {
-        coordinator: [
-          'any state: on request [stale]',
-          'init: always [abortUnfinished] -> aborting',
-          'done: always [votesAwaited] -> waiting',
-        ],
-      },
+      // The coordinator restarts with an abort to finish.
       parameters: { requestRate: 9 },
       interventions: ['do p2 voteAbort at 0s', 'crash coordinator at 200ms', 'restart coordinator at 500ms'],
       untilMs: 1000,
     },
     {
-      reaches: { participant: ['working: on GLOBAL_ABORT -> aborted', 'aborted: on PREPARE [old]'] },
+      reaches: {
+        coordinatorInstance: ['waiting: on voteTimeout [presumedAbort] -> aborted'],
+        participantInstance: ['notVoted: on GLOBAL_ABORT -> aborted'],
+      },
       variant: 'presumed-abort',
       parameters: { voteTimeout: 1 },
       interventions: ['reorder on coordinator->p2 from 0s'],
       untilMs: 500,
     },
     {
-      reaches: {
-        participant: ['working: on DECISION_REQUEST [notVoted] -> aborted', 'aborted: on DECISION_REQUEST [notVoted]'],
-      },
+      reaches: { participantInstance: ['notVoted: on DECISION_REQUEST -> aborted'] },
       parameters: { requestRate: 9, participants: 2, cooperativeTermination: true },
       interventions: [
         'crash p1 at 0s',
@@ -99,10 +77,7 @@ export const coverage: TestCoverage = {
       untilMs: 1500,
     },
     {
-      reaches: {
-        coordinator: ['done: on request [stale]', 'done: on request [repeated]'],
-        participant: ['committed: on GLOBAL_ABORT [decidedBefore]'],
-      },
+      // Stale and repeated requests reach an idle coordinator.
       parameters: { requestRate: 10 },
       interventions: [
         'reorder on * from 0s',
@@ -116,39 +91,39 @@ export const coverage: TestCoverage = {
       untilMs: 4000,
     },
     {
-      reaches: { coordinator: ['done: on request [decidedBefore]'] },
+      // A request is repeated after its decision.
       variant: 'presumed-abort',
       parameters: { jitter: 500, voteTimeout: 181 },
       interventions: ['duplicate 100% on *->coordinator from 0s'],
       untilMs: 500,
     },
     {
-      reaches: { participant: ['committed: on PREPARE -> aborted'] },
+      // A bank votes no after a commit.
       variant: 'presumed-abort',
       interventions: ['do p3 voteAbort at 500ms'],
       untilMs: 1000,
     },
     {
-      reaches: { participant: ['committed: on GLOBAL_ABORT -> aborted'] },
+      // A bank is told to abort a transaction whose PREPARE was lost.
       variant: 'presumed-abort',
       parameters: { latency: 0 },
       interventions: ['drop 50% on coordinator--* from 2.38s'],
       untilMs: 3500,
     },
     {
-      reaches: { participant: ['working: always [anyInDoubt] -> prepared'] },
+      // A bank restarts in doubt.
       parameters: { requestRate: 0, jitter: 0 },
       interventions: [TRANSFER, 'crash p1 at 190ms', 'restart p1 at 200ms'],
       untilMs: 500,
     },
     {
-      reaches: { coordinator: ['any state: on request [decidedBefore]'] },
+      // A request is repeated while its decision is being acknowledged.
       parameters: { requestRate: 0 },
       interventions: ['reorder on * from 0s', ...DUPLICATED_REQUEST, 'delay message 2 +150ms at 10ms'],
       untilMs: 500,
     },
     {
-      reaches: { participant: ['committed: on DECISION_REQUEST [notVoted] -> aborted'] },
+      // After a commit, a bank is asked about a transaction that it has not met.
       parameters: { cooperativeTermination: true },
       interventions: [
         TRANSFER,
@@ -159,7 +134,7 @@ export const coverage: TestCoverage = {
       untilMs: 1000,
     },
     {
-      reaches: { participant: ['working: on PREPARE [old]'] },
+      // A restarted bank gets the PREPARE of a transaction that it has aborted.
       parameters: { requestRate: 0 },
       interventions: [
         TRANSFER,
@@ -171,7 +146,7 @@ export const coverage: TestCoverage = {
       untilMs: 1500,
     },
     {
-      reaches: { participant: ['working: on DECISION_REQUEST'] },
+      // A restarted bank answers a peer from its log.
       parameters: { requestRate: 0, cooperativeTermination: true },
       interventions: [
         TRANSFER,
@@ -183,7 +158,7 @@ export const coverage: TestCoverage = {
       untilMs: 1000,
     },
     {
-      reaches: { participant: ['working: on GLOBAL_ABORT [decidedBefore]'] },
+      // A restarted bank gets a decision again.
       parameters: { requestRate: 0 },
       interventions: [
         'do p2 voteAbort at 50ms',
@@ -196,18 +171,35 @@ export const coverage: TestCoverage = {
     },
     {
       // End records are not synced. This one reaches the disk when a hundred more transactions reserve new ids.
-      reaches: { coordinator: ['init: on request [decidedBefore]'] },
+      // The duplicate is then answered from the log.
       parameters: { requestRate: 1, voteTimeout: 5000 },
       interventions: VERY_LATE_DUPLICATE,
       untilMs: 3000,
     },
     {
-      reaches: { coordinator: ['init: on request [repeated]'] },
+      // The duplicate is ignored, because its record has been overwritten.
       variant: 'presumed-abort',
       parameters: { requestRate: 1 },
       seed: 2,
       interventions: VERY_LATE_DUPLICATE,
       untilMs: 3000,
+    },
+    {
+      // Both accounts are at the same bank.
+      reaches: { coordinatorInstance: ['aborting: on check [noOtherAwaited] -> aborted'] },
+      parameters: { requestRate: 0, participants: 2 },
+      interventions: ['ask client transfer from=a to=c amount=5000 at 0s'],
+      untilMs: 500,
+    },
+    {
+      // The first transfer empties the account for which the second is waiting.
+      reaches: { participantInstance: ['notVoted: on lockFreed -> aborted'] },
+      parameters: { requestRate: 0 },
+      interventions: [
+        'ask client transfer from=a to=b amount=900 at 0s',
+        'ask client transfer from=a to=c amount=900 at 20ms',
+      ],
+      untilMs: 500,
     },
   ],
 }

@@ -1,6 +1,7 @@
 // What the lesson says about its figures and about the runs that its answers link to, and what “Show me” answers.
-import type { AnswerChecks, FigureChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { AnswerChecks, FigureChecks, LinkChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { openInstancesAt } from '../../../pattern-parts/testing/instances.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TwoPhaseTrace } from '../protocol/trace.ts'
 import { balanceOf, bothBanksAre, lockOn, stateOf } from './walkthroughs/measurements.ts'
@@ -93,6 +94,11 @@ export const answerChecks: AnswerChecks<TwoPhaseTrace> = [
     { says: 'Bank A stays locked in neither', holds: (...ends) => ends.every((end) => lockOn(end, 'a') === null) },
   ],
 ]
+
+export const linkChecks: LinkChecks<TwoPhaseTrace> = {
+  'Open that run while the banks are in doubt': (now) =>
+    String(openInstancesAt(now, 'p1', 'committed')) === '2: prepared' && stateOf(now, 'coordinator') === 'crashed',
+}
 
 export const showMeChecks: ShowMeChecks<TwoPhaseTrace> = {
   'commit-then-block': [

@@ -1,7 +1,13 @@
 // Tests the protocol against the literature: its costs, crashes at every step, cooperative termination, locks and duplicates.
 
 import { describe, expect, it } from 'vitest'
-import { countMessages, messagesSent, simulateSpec } from '../../../pattern-parts/testing/simulate.ts'
+import { statesOfInstance } from '../../../pattern-parts/testing/instances.ts'
+import {
+  countMessages,
+  messagesSent,
+  simulateSituation,
+  simulateSpec,
+} from '../../../pattern-parts/testing/simulate.ts'
 import { ids } from '../../../pattern-parts/topologies.ts'
 import { eventsOfType } from '../../../sim/testing.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -381,4 +387,31 @@ it('termination allows for a forced write that started on a slow disk', () => {
   const forcedAt = trace.find((event) => event.type === 'disk.synced' && event.node === 'p1')?.t ?? 0
   expect(forcedAt).toBeGreaterThan(5_000_000)
   expect(verdicts.decides).toBe('held')
+})
+
+describe('the statecharts of a transaction', () => {
+  it('a bank that commits one transfer and aborts the next has a chart for each', () => {
+    const lines = [TRANSFER, 'ask client transfer from=a to=b amount=5000 at 300ms']
+    const { trace } = simulate('presumed-nothing', lines, 1000)
+    expect(statesOfInstance(trace, 'p1', 1)).toEqual(['notVoted', 'prepared', 'committed'])
+    expect(statesOfInstance(trace, 'p1', 2)).toEqual(['notVoted', 'aborted'])
+  })
+
+  it('a bank in doubt stays prepared however often it asks', () => {
+    const { trace } = simulateSituation(pattern, 'commit-then-block')
+    const [first, ...later] = statesOfInstance(trace, 'p1', 2)
+    expect([first, ...new Set(later)]).toEqual(['notVoted', 'prepared'])
+    expect(later.length).toBeGreaterThan(3)
+  })
+
+  // The last vote arrives at 165 ms, and the commit record reaches the disk 5 ms later.
+  it.each([
+    [169, 'waiting'],
+    [171, 'committed'],
+  ])('the log write is the commit point: after a crash at %i ms, the last state is %s', (ms, last) => {
+    const lines = [TRANSFER, `crash coordinator at ${ms}ms`, 'restart coordinator at 300ms']
+    const states = statesOfInstance(simulate('presumed-nothing', lines, 1000).trace, 'coordinator', 1)
+    expect(states.at(-1)).toBe(last)
+    expect(states.includes('recovered committing')).toBe(last === 'committed')
+  })
 })

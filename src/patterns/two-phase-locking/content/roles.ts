@@ -1,5 +1,5 @@
 // The kinds of node, and how their states, fields and messages are displayed.
-import { defineRole, operatorOnly } from '../../../pattern-api/role.ts'
+import { type ArrowWords, defineRole, operatorOnly } from '../../../pattern-api/role.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { clientFields, clientMachine } from '../protocol/client.ts'
 import { siteFields, siteMachine } from '../protocol/site.ts'
@@ -27,6 +27,22 @@ const stampedRetry = (isKept: boolean): LocalizedText =>
     : { en: 'retries as the youngest', fr: 'réessaie, comme la plus jeune' }
 const LATE_ABORT = { en: 'a delayed abort arrives', fr: 'annulation reçue après coup' }
 const CANCELLED = { en: 'is cancelled', fr: 'est abandonnée' }
+
+/** A cancellation ends a transaction in any state, and the next one starts immediately. So it takes these arrows too. */
+const WITH_CANCELLATIONS: ArrowWords = {
+  'waiting -> idle': {
+    en: 'gets the second lock and commits, or is cancelled: releases all',
+    fr: 'obtient le second verrou et valide, ou est abandonnée : libère tout',
+  },
+  'working -> waiting': {
+    en: 'requests the second lock, or is cancelled for the next',
+    fr: 'demande le second verrou, ou est abandonnée pour la suivante',
+  },
+  'aborted -> waiting': {
+    en: 'retries, or is cancelled for the next',
+    fr: 'réessaie, ou est abandonnée pour la suivante',
+  },
+}
 
 const client = defineRole({
   title: { en: 'Client', fr: 'Client' },
@@ -65,7 +81,7 @@ const client = defineRole({
       condition: { en: 'will retry the transaction', fr: 'va réessayer la transaction' },
     },
   },
-  arrows: ({ holdLocks, keepTimestamp }, variant) => ({
+  arrows: ({ holdLocks, keepTimestamp }, variant, lines) => ({
     'idle -> waiting': { en: 'requests the first lock', fr: 'demande le premier verrou' },
     'waiting -> working': holdLocks
       ? { en: 'gets the first lock', fr: 'obtient le premier verrou' }
@@ -82,6 +98,7 @@ const client = defineRole({
     'working -> aborted': variant === 'woundWait' ? ABORTS.woundWait : LATE_ABORT,
     'aborted -> waiting': variant === 'timeout' ? DELAYED_RETRY : stampedRetry(keepTimestamp === true),
     'aborted -> idle': CANCELLED,
+    ...(lines.some(({ kind }) => kind === 'do') && WITH_CANCELLATIONS),
   }),
   fields: {
     transaction: { en: 'Transaction', fr: 'Transaction' },

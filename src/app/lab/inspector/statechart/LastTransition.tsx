@@ -1,8 +1,6 @@
 // Tells the last transition of a node's own statechart. The projector leaves out the code: the names of timers and guards.
 
-import { useMemo } from 'react'
 import type { Role } from '../../../../pattern-api/role.ts'
-import { recording } from '../../../../session/store.ts'
 import type { ChartTransition, Statechart } from '../../../../sim/machine/statechart.ts'
 import type { NodeSpec } from '../../../../sim/model.ts'
 import { actionsOf } from '../../../../sim/operatorActions.ts'
@@ -31,20 +29,14 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
   const wording = useWording()
   const showsCode = !useScreenHas('slides')
   const { stateChange, cause } = last
-  const subjects = useMemo(
-    () => (stateChange ? findSubjects(role, spec.id, stateChange.t) : []),
-    [role, spec, stateChange],
-  )
   if (!stateChange) return null
   const stateTitle = (path: string) => {
     const state = chart.states.find((candidate) => candidate.path === path)
     if (state) return labeller.title(state)
     return path === 'crashed' ? m.inspector.status.crashed : stateStyleOf(pattern, spec.role, path).title[m.language]
   }
-  const withSubject = (path: string, subject?: string) => stateTitle(path) + (subject ? ` (${subject})` : '')
-  const target = withSubject(stateChange.state ?? 'crashed', subjects[1])
-  const change =
-    stateChange.previous === null ? target : details.change(withSubject(stateChange.previous, subjects[0]), target)
+  const target = stateTitle(stateChange.state ?? 'crashed')
+  const change = stateChange.previous === null ? target : details.change(stateTitle(stateChange.previous), target)
   const explanation = [
     cause?.type === 'timer.fired' && !showsCode
       ? details.afterTimer
@@ -63,13 +55,6 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
       explanation={stateChange.reason ?? explanation}
     />
   )
-}
-
-/** Returns what a node's state was about just before `t` (µs) and at `t`, if its role names it. */
-function findSubjects({ subjectOf }: Role, node: string, t: number): (string | undefined)[] {
-  const { isBuffered, snapshotAt } = recording()
-  if (!subjectOf || !isBuffered(t - 1)) return []
-  return [t - 1, t].map((at) => subjectOf(snapshotAt(at).nodes[node]))
 }
 
 /**
