@@ -7,7 +7,7 @@ import { adaptSketch } from './adapt/adaptSketch.ts'
 import { fitLimits, withShortNames } from './adapt/fitLimits.ts'
 import { mergeReplicas, mergeStandbys } from './adapt/mergeReplicas.ts'
 import { applyRule, convert, isProxy } from './adapt/rule.ts'
-import { markRegistry, skipBox } from './adapt/skipBox.ts'
+import { markNameServer, markRegistry, skipBox } from './adapt/skipBox.ts'
 import { isCompose } from './compose/isCompose.ts'
 import { readCompose } from './compose/readCompose.ts'
 import { isKubernetes, tidyText } from './detectFormat.ts'
@@ -54,7 +54,9 @@ export function importDesign(input: string, lang: Language, choices: ImportChoic
 }
 
 function importSketch(drawn: Sketch, lang: Language, { kinds, kept = [] }: ImportChoices): ImportResult {
-  const marked = applyRule(drawn, markRegistry).boxes.map((box) => ({ ...box, isKept: kept.includes(box.key) }))
+  const marked = [markRegistry, markNameServer]
+    .reduce(applyRule, drawn)
+    .boxes.map((box) => ({ ...box, isKept: kept.includes(box.key) }))
   const wanted = applyRule({ ...drawn, boxes: marked, arrows: distinctArrows(drawn.arrows) }, skipBox)
   const merged = mergeReplicas(mergeStandbys(wanted))
   const boxes = merged.boxes.map((box) => ({

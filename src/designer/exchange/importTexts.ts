@@ -132,6 +132,10 @@ export const annotation: LocalizedText = {
   en: 'Annotations and junctions are not components.',
   fr: 'Les annotations et les jonctions ne sont pas des composants.',
 }
+export const nameServer: LocalizedText = {
+  en: 'A name server only gives an address, and carries no requests. Its callers call what it points to.',
+  fr: 'Un serveur de noms ne fait que donner une adresse, et les requêtes ne le traversent pas. Ses appelants appellent directement ce qu’il désigne.',
+}
 export const inactiveProfile = (profiles: readonly string[]): LocalizedText => ({
   en: `Started only with the profile ${excerptOf(profiles.join(' or '))}, which is not active by default.`,
   fr: `Le démarrage exige le profil ${excerptOf(profiles.join(' ou '))}, qui n’est pas actif par défaut.`,
@@ -299,6 +303,10 @@ export const clientAsService: LocalizedText = {
 export const serviceAsWorker: LocalizedText = {
   en: 'Imported as a worker, because it uses a queue and nothing calls it.',
   fr: 'Importé comme worker, car ce service utilise une file et ne reçoit aucun appel.',
+}
+export const sinkAsWorker: LocalizedText = {
+  en: 'Imported as a worker despite its name, because it takes messages from a queue and points to a store.',
+  fr: 'Importé comme worker malgré son nom, car ce composant prend ses messages dans une file et pointe vers une base ou un cache.',
 }
 export const queuePerWorker: LocalizedText = {
   en: 'Each worker got its own queue, because one cannot do another’s work.',

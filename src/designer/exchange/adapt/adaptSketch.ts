@@ -18,6 +18,7 @@ import {
   addConsumers,
   addQueue,
   findConsumer,
+  findSink,
   pullFromQueue,
   settleBroker,
   settleWorker,
@@ -31,6 +32,7 @@ import { applyRule } from './rule.ts'
 export function adaptSketch(sketch: Sketch, lang: Language): Sketch {
   const rules = [
     settleStore,
+    findSink,
     settlePooler,
     settleClient,
     skipResponses,

@@ -2,7 +2,17 @@ import { COMPONENTS_MAX } from '../../document/limits.ts'
 import * as texts from '../importTexts.ts'
 import { mayHoldJobs, namesThirdParty } from '../sketch/guessKind.ts'
 import { adapted, arrowBetween, arrowName, type Box, cluesOf, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
-import { convert, is, isCallable, type Rule } from './rule.ts'
+import { convert, is, isCallable, isDatabaseProxy, type Rule } from './rule.ts'
+
+/** In `Kafka → Postgres Sink → Postgres`, the sink is named after the store that it writes to. */
+export const findSink: Rule = (box, sketch) => {
+  if (!box.isKindOnlyMentioned || is('service', 'worker')(box)) return null
+  const isQueue = (source: Box) => source.kind === 'queue' || (source.kind === 'cache' && source.hasJobArrow)
+  const isStore = (target: Box) => is('cache', 'database')(target) || isDatabaseProxy(sketch, target)
+  const sources = sourcesOf(sketch, box)
+  const isSink = sources.length > 0 && sources.every(isQueue) && targetsOf(sketch, box).some(isStore)
+  return isSink ? convert(box, 'worker', texts.sinkAsWorker) : null
+}
 
 /** A container that has a worker's address, such as its sidecar, does not stop it from consuming a broker that is fed. */
 export const skipCallsToWorker: Rule = (box, sketch) => {

@@ -1,7 +1,16 @@
 import * as texts from '../importTexts.ts'
 import { namesPooler } from '../sketch/guessKind.ts'
 import { namesRegistry } from '../sketch/guessTool.ts'
-import { arrowBetween, type Box, cluesOf, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
+import {
+  arrowBetween,
+  arrowName,
+  type Box,
+  cluesOf,
+  type Sketch,
+  skipped,
+  sourcesOf,
+  targetsOf,
+} from '../sketch/sketch.ts'
 import { is, type Rule } from './rule.ts'
 
 /** A service that is called “discovery” is a registry, unless it has data, as one that recommends products would. */
@@ -14,13 +23,43 @@ export const markRegistry: Rule = (box, sketch) => {
   return hasStore || callsOutside ? null : { boxes: [{ ...box, whySkipped: texts.tooling }] }
 }
 
-/** Leaves out a box that is no component, unless the user keeps it. An arrow carries on through an annotation. */
+/**
+ * A name server only tells its callers where to go. One that points to a store may be the system being designed, and one
+ * that a server calls, and that leads nowhere, may be an API that manages records. Those two stay.
+ */
+export const markNameServer: Rule = (box, sketch) => {
+  if (!box.isNameServer || box.whySkipped) return null
+  const targets = resolvedBy(sketch, box)
+  const isInPath =
+    targets.length > 0 || sourcesOf(sketch, box).every((source) => source.kind === 'client' || source.isNameServer)
+  if (!isInPath || targets.some(is('cache', 'database', 'queue'))) return null
+  return { boxes: [{ ...box, whySkipped: texts.nameServer }] }
+}
+
+/** What a name server points to, apart from the callers that it answers. */
+function resolvedBy(sketch: Sketch, box: Box): Box[] {
+  const callers = sourcesOf(sketch, box)
+  return targetsOf(sketch, box).filter((target) => !callers.includes(target))
+}
+
+/** Leaves out a box that is no component, unless the user keeps it. An arrow carries on through an annotation or a name server. */
 export const skipBox: Rule = (box, sketch) => {
   if (!box.whySkipped || box.isKept) return box.notes ? { notes: box.notes } : null
-  const targets = box.whySkipped === texts.annotation ? targetsOf(sketch, box) : []
+  const sources = sourcesOf(sketch, box)
+  const isNameServer = box.whySkipped === texts.nameServer
+  const targets = isNameServer
+    ? resolvedBy(sketch, box)
+    : box.whySkipped === texts.annotation
+      ? targetsOf(sketch, box)
+      : []
+  // The HTTP methods on its arrows go with it.
+  const labelled = isNameServer && box.access ? sources : []
   return {
     boxes: [],
-    added: sourcesOf(sketch, box).flatMap((source) => targets.map((target) => arrowBetween(source, target))),
-    notes: [skipped(box.name, box.whySkipped)],
+    added: sources.flatMap((source) => targets.map((target) => arrowBetween(source, target))),
+    notes: [
+      skipped(box.name, box.whySkipped),
+      ...labelled.map((source) => skipped(arrowName(source, box), texts.arrowLabel)),
+    ],
   }
 }

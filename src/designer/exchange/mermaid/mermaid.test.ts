@@ -6,6 +6,7 @@ import { designOfTemplate } from '../../templates/template.ts'
 import { TEMPLATES } from '../../templates/templates.ts'
 import { designOf } from '../../testing.ts'
 import { importDesign } from '../importDesign.ts'
+import { sinkAsWorker } from '../importTexts.ts'
 import { imported, outlineOf } from '../testing.ts'
 import { writeMermaid } from './writeMermaid.ts'
 
@@ -295,5 +296,111 @@ describe('a service that publishes to the queue that it consumes', () => {
     const { wiring, notes } = chart(`${LOOP}\n${rest}`)
     expect(wiring).toContain('Invoicing > Kafka')
     expect(notes).toContain('Kafka → Invoicing: Requests or messages would go round in a cycle.')
+  })
+})
+
+describe('a name server', () => {
+  const BEHIND = 'LB[Load balancer] --> API --> DB[(Postgres)]'
+  const { design: direct } = chart(`Users --> ${BEHIND}`)
+
+  test.each([
+    'Route 53',
+    'Amazon Route53',
+    'DNS',
+    'Cloudflare DNS',
+    '"DNS (latency routing)"',
+    'CoreDNS<br/>port 53',
+    'Name servers',
+    'Serveur DNS',
+  ])('such as %s is passed through, with a note', (label) => {
+    const { design, notes } = chart(`Users --> N[${label}] --> ${BEHIND}`)
+    expect(design).toEqual(direct)
+    expect(notes).toMatch(/^[^:]+: A name server only gives an address.*call what it points to\.$/)
+  })
+
+  test.each([
+    ['a lookup beside the request', 'Users --> DNS\nUsers --> LB'],
+    ['a lookup and its answer', 'Users --> DNS --> Users\nUsers --> LB'],
+    ['an answer and a target', 'Users --> DNS --> Users & LB'],
+    ['two in a row', 'Users --> R[DNS resolver] --> N[Route 53] --> LB'],
+    ['one that nothing calls', 'DNS --> LB'],
+  ])('gets no traffic in %s', (_, start) => {
+    const { wiring, notes } = chart(`${start}\n${BEHIND}`)
+    expect(wiring).toEqual(['API > Postgres', 'Load balancer > API', 'Users > Load balancer'])
+    expect(notes.split('\n').filter((note) => !note.includes('A name server'))).toEqual([])
+  })
+
+  test('leads each caller to each target', () => {
+    expect(chart('Users --> API --> DNS --> Stock & Billing').wiring).toEqual([
+      'API > Billing',
+      'API > Stock',
+      'Users > API',
+    ])
+  })
+
+  test('does not take an HTTP method away unannounced', () => {
+    expect(chart('Users -->|GET /| DNS --> API').notes).toContain('Users → DNS: Such arrow labels')
+  })
+
+  test.each([
+    ['its name says more', 'Users --> N[DNS API] --> Billing', 'DNS API'],
+    ['it may carry requests', 'Users --> N[DNS and CDN] --> API', 'DNS and CDN'],
+    ['it has a store', 'Users --> DNS --> Z[(Zones)]', 'DNS'],
+    ['a service calls it, and it leads nowhere', 'Users --> API --> N[Route 53]', 'Route 53'],
+    ['the file states its kind', 'Users --> DNS:::faultline-service --> API', 'DNS'],
+  ])('stays if %s', (_, text, name) => {
+    expect(chart(text).kinds).toHaveProperty([name])
+  })
+
+  test('can be kept', () => {
+    expect(imported('flowchart LR\nUsers --> DNS --> API', { kept: ['DNS'] }).wiring).toEqual([
+      'DNS > API',
+      'Users > DNS',
+    ])
+  })
+})
+
+describe('a box between a queue and a store', () => {
+  const between = (box: string, rest = '') => `Users --> API --> Kafka --> ${box} --> S[(Archive)]\n${rest}`
+
+  test.each([
+    'Postgres Sink',
+    'Sink Postgres',
+    'S3 uploader',
+    'DB writer',
+    'Write to DB',
+    'Cache updater',
+    'Kafka Connect',
+  ])('is a worker if it is called %s', (name) => {
+    const { kinds, wiring, notes } = chart(between(`W[${name}]`))
+    expect(kinds[name]).toBe('worker')
+    expect(wiring).toEqual(['API > Kafka', `Kafka > ${name}`, `${name} > Archive`, 'Users > API'].sort())
+    expect(notes).toBe(`${name}: ${sinkAsWorker.en}`)
+  })
+
+  test.each([
+    ['with replicas', between('W[Postgres Sink × 3]'), 'worker × 3'],
+    ['behind a Redis that holds jobs', 'Users --> API -->|jobs| Redis --> W[Postgres Sink] --> S[(Archive)]', 'worker'],
+    ['before a cache', 'Users --> API --> Kafka --> W[Postgres Sink] --> Redis & S[(Archive)]', 'worker'],
+    ['before a pooler', 'Users --> API --> Kafka --> W[Postgres Sink] --> PgBouncer --> S[(Archive)]', 'worker'],
+  ])('is a worker %s', (_, text, kind) => {
+    const { kinds, notes } = chart(text)
+    expect(kinds['Postgres Sink']).toBe(kind)
+    expect(notes).not.toContain('No path leads here')
+  })
+
+  test.each([
+    ['its shape says what it is', between('W[(Postgres Sink)]'), 'Postgres Sink'],
+    ['its name ends with what it is', between('W[Orders DB]'), 'Orders DB'],
+    ['its name is only a product', between('W[Amazon RDS cluster]'), 'Amazon RDS cluster'],
+    ['a service queries it', between('W[Postgres Sink]', 'API --> W'), 'Postgres Sink'],
+    ['it points to no store', 'Users --> API --> Kafka --> W[Postgres Sink]', 'Postgres Sink'],
+  ])('stays a database if %s', (_, text, name) => {
+    expect(chart(text).kinds[name]).toBe('database')
+  })
+
+  test('has the kind that the user chooses', () => {
+    const { kinds } = imported(`flowchart LR\n${between('W[Postgres Sink]')}`, { kinds: new Map([['W', 'database']]) })
+    expect(kinds['Postgres Sink']).toBe('database')
   })
 })

@@ -3,7 +3,14 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { is } from '../adapt/rule.ts'
 import * as texts from '../importTexts.ts'
 import { parseYaml } from '../parseYaml.ts'
-import { kindOfName, mentionsNginx, namesOutside, wordsOf } from '../sketch/guessKind.ts'
+import {
+  kindOfName,
+  mentionsNginx,
+  namesNameServer,
+  namesOutside,
+  onlyMentionsKind,
+  wordsOf,
+} from '../sketch/guessKind.ts'
 import { isTool, namesScheduler } from '../sketch/guessTool.ts'
 import {
   type Access,
@@ -144,6 +151,9 @@ function boxOf(node: FlowNode): Box {
   const exactKind = kindOfClass(node.className)
   const count = REPLICAS.exec(label)
   const replicas = count ? Number(count[1]) : exactKind && 1
+  const [subject = ''] = decodeEntities(lines[0] ?? '')
+    .replace(REPLICAS, '')
+    .split(DETAILS)
   return {
     key: node.id,
     name: decodeEntities(label.slice(0, count?.index)) || node.id,
@@ -152,7 +162,12 @@ function boxOf(node: FlowNode): Box {
     isExact: exactKind !== undefined,
     isOutside: namesOutside(node.className ?? ''),
     ...(replicas && { replicas }),
-    ...(!exactKind && { isNginx: mentionsNginx(`${node.id} ${label}`), whySkipped: reasonToSkip(node, lines) }),
+    ...(!exactKind && {
+      isNginx: mentionsNginx(`${node.id} ${label}`),
+      isNameServer: namesNameServer(subject),
+      isKindOnlyMentioned: !isPipe(node) && !isStore(node) && onlyMentionsKind(subject),
+      whySkipped: reasonToSkip(node, lines),
+    }),
   }
 }
 
@@ -174,13 +189,16 @@ const CYLINDERS = ['[(', 'cyl', 'cylinder', 'db', 'database', 'lin-cyl', 'disk',
 const STORES = /^(?:data-?store|stored-data|bow-rect|bow-tie-rectangle|internal-storage|win(?:dow)?-pane|bucket)$/
 const PIPES = ['h-cyl', 'das', 'horizontal-cylinder']
 
+const isPipe = ({ shape = '' }: FlowNode): boolean => PIPES.includes(shape)
+const isStore = ({ shape = '' }: FlowNode): boolean => CYLINDERS.includes(shape) || STORES.test(shape)
+
 /** The start of a label says what a node is. Its details, in brackets or on later lines, often mention other things. */
-function guessKind({ id, shape = '' }: FlowNode, lines: readonly string[]): Kind {
+function guessKind(node: FlowNode, lines: readonly string[]): Kind {
+  const { id } = node
   const [heading = '', ...details] = lines.flatMap((line) => line.split(DETAILS))
   const clues = [heading, id, ...details].flatMap((text) => kindOfName(text) ?? [])
-  if (PIPES.includes(shape)) return 'queue'
-  if (CYLINDERS.includes(shape) || STORES.test(shape))
-    return clues.find((kind) => ['cache', 'queue', 'database'].includes(kind)) ?? 'database'
+  if (isPipe(node)) return 'queue'
+  if (isStore(node)) return clues.find((kind) => ['cache', 'queue', 'database'].includes(kind)) ?? 'database'
   const [firstDetail = ''] = details.filter(Boolean)
   // A detail such as "Sends email to users" does not make a client.
   const described = kindOfName(firstDetail)

@@ -91,6 +91,32 @@ const OUTSIDE_GROUP =
 /** True for the title of a subgraph, or a class, that gathers what other companies run. */
 export const namesOutside = (title: string): boolean => OUTSIDE_GROUP.test(wordsOf(title))
 
+const NAME_SERVERS = anyOf('dns (?:core|power|geo).?dns dnsmasq route.53 name.?server serveur.de.nom')
+const NAME_SERVER_DETAILS = anyOf(`aws amazon azure google gcp cloud cloudflare public private internal external global
+  server serveur service provider resolver lookup resolution routing failover \\d+`)
+
+/** A “DNS API” is the user's own code, and a “DNS load balancer” or a “DNS and CDN” may carry requests. */
+export function namesNameServer(name: string): boolean {
+  const words = wordsOf(name)
+  return words.search(NAME_SERVERS) >= 0 && hasOnly(words, [NAME_SERVERS, NAME_SERVER_DETAILS])
+}
+
+const PRODUCT_DETAILS = anyOf(`aws amazon azure google cloud apache cluster server instance node shard primary master
+  leader bucket table index fifo \\d+`)
+
+/** True for “Postgres Sink” and “Write to DB”. “Orders DB” ends with what it is, and “Redis cluster” says nothing else. */
+export function onlyMentionsKind(name: string): boolean {
+  const [kind, words] = [kindOfName(name), wordsOf(name)]
+  if (kind === undefined || kind === 'cdn' || kind === 'third-party') return false
+  const [subject = ''] = words.replace(PRODUCT_DETAILS, '').split(/ (?:to|into|vers) /)
+  const endsWithRole = subject.trim().split(ROLES[kind]).at(-1) === ''
+  return !endsWithRole && !hasOnly(words, [...Object.values(PRODUCTS), ROLES[kind], PRODUCT_DETAILS])
+}
+
+function hasOnly(words: string, patterns: readonly RegExp[]): boolean {
+  return patterns.reduce((rest, pattern) => rest.replace(pattern, ''), words).trim() === ''
+}
+
 export function kindOfProduct(name: string): Kind | undefined {
   return lastMatch(wordsOf(name), PRODUCTS)
 }

@@ -31,6 +31,10 @@ export interface Box {
   /** It tells two programs apart, but its words are no clue to a kind. */
   readonly inlineDockerfile?: string
   readonly isNginx?: boolean
+  /** True for a flowchart's box that is named as a DNS server. */
+  readonly isNameServer?: boolean
+  /** True if its kind rests on one word of its label, which may only say what it works with, as in “Postgres Sink”. */
+  readonly isKindOnlyMentioned?: boolean
   /** True if the label of one of its arrows speaks of queued jobs or messages. */
   readonly hasJobArrow?: boolean
   /** True for a worker that became a service although nothing calls it. Users do not call it either. */
