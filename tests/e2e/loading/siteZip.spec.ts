@@ -1,16 +1,25 @@
 // The site's zip, served as Moodle serves a File resource: from a deep path, behind a login, and inside a frame.
+import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname } from 'node:path'
 import { unzipSync } from 'fflate'
+import { MAX_LARGE_QR_LENGTH } from '../../../src/app/lab/share/encodeQr.ts'
+import { practice } from '../../../src/app/learn/course/practiceParts.ts'
+import { slideTexts } from '../../../src/app/teach/materials/slides/texts.ts'
+import { materialTexts } from '../../../src/app/teach/materials/texts.ts'
 import { SITE_ZIP } from '../../../src/cli/siteZip.ts'
 import { MIME_TYPES } from '../../../src/cli/staticServer.ts'
+import { untranslated } from '../../../src/runs/plans/plan.ts'
+import { writePlanLink } from '../../../src/runs/plans/planLink.ts'
 import { readAnswer } from '../../exercises/answers.ts'
+import { readPdfLinks } from '../../tools/pdfPages.ts'
 import { copyWith } from '../support/clipboard.ts'
 import { dropFile } from '../support/dropFile.ts'
 import { test as base, expect } from '../support/fixtures.ts'
+import { unfoldForTeachers } from '../teaching/unfoldForTeachers.ts'
 
 const FOLDER = '/moodle/pluginfile.php/4021/mod_resource/content/3/'
 const COOKIE = 'session=ada'
@@ -76,3 +85,35 @@ test('a student solves an exercise in a course’s frame, and the teacher marks 
   await page.getByRole('checkbox', { name: 'Token bucket' }).check()
   await expect(page.getByRole('row', { name: /^Ada King/ })).toContainText('1 / 1')
 })
+
+// The second address is that of a teacher who came from a slide.
+for (const start of ['index.html', 'index.html?', '?lang=en'])
+  test(`the slides’ PDF that is saved at “${start}” links to each step, and to a long plan @exhaustive`, async ({
+    page,
+    origin,
+  }) => {
+    // A digest does not compress, so these titles make a link that no QR code holds.
+    const digest = (seed: number) => untranslated(createHash('sha512').update(String(seed)).digest('base64'))
+    const title = untranslated('Week 3')
+    const parts = [
+      { kind: 'story', pattern: 'saga', id: 'half-done', title, minutes: 3 } as const,
+      ...Array.from({ length: 45 }, (_, seed) => ({ ...practice('logical-clocks/timestamps'), title: digest(seed) })),
+    ]
+    const { hash } = await writePlanLink({ title, parts })
+    await page.goto(`${origin}/course`)
+    await page.goto(`${origin}${FOLDER}${start}${hash}`)
+    await unfoldForTeachers(page)
+    for (const name of [materialTexts.en.open, slideTexts.en.prepare]) await page.getByRole('button', { name }).click()
+    await page.getByRole('button', { name: slideTexts.en.print }).waitFor()
+    const slides = await page.getByRole('dialog').getByRole('article').allInnerTexts()
+    const links = readPdfLinks(await page.pdf({ preferCSSPageSize: true }))
+    expect(links.map((link) => link.page)).toEqual(slides.map((_, index) => index + 1))
+
+    const cover = links[0]?.url ?? ''
+    const secondStep = links[slides.findIndex((text) => /Step 2 of/i.test(text))]?.url ?? ''
+    expect(cover.length).toBeGreaterThan(MAX_LARGE_QR_LENGTH)
+    await page.goto(secondStep)
+    await expect(page.getByText(/^Step 2 of/)).toBeVisible()
+    await page.goto(cover)
+    await expect(page.getByRole('heading', { name: title.en }).first()).toBeVisible()
+  })

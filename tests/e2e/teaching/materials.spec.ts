@@ -11,14 +11,14 @@ import { slideTexts } from '../../../src/app/teach/materials/slides/texts.ts'
 import { materialTexts } from '../../../src/app/teach/materials/texts.ts'
 import { FOR_TEACHERS } from '../../../src/app/ui/i18n/forTeachers.ts'
 import { writePlanLink } from '../../../src/runs/plans/planLink.ts'
-import { drawPdfPages } from '../../tools/pdfPages.ts'
+import { drawPdfPages, readPdfLinks } from '../../tools/pdfPages.ts'
 import { audit } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { unfoldForTeachers } from './unfoldForTeachers.ts'
 
 test.use({ colorScheme: 'dark' })
 
-test('a story prints as one light landscape page per slide, and a QR code opens its step', async ({ page }) => {
+test('a story prints as one light landscape page per slide, whose link and QR code open its step', async ({ page }) => {
   await page.goto('./#/idempotence?story=ask-again')
   await page.getByRole('button', { name: FOR_TEACHERS.en }).click()
   await page.getByRole('button', { name: materialTexts.en.open }).click()
@@ -30,8 +30,11 @@ test('a story prints as one light landscape page per slide, and a QR code opens 
   await page.emulateMedia({ media: 'print' })
   await expect(dialog).toBeHidden()
   const slides = page.getByRole('article')
-  const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
-  expect(pdf.match(/\/MediaBox \[0 0 960 540\]/g)).toHaveLength(await slides.count())
+  const pdf = await page.pdf({ preferCSSPageSize: true })
+  expect(pdf.toString('latin1').match(/\/MediaBox \[0 0 960 540\]/g)).toHaveLength(await slides.count())
+  const links = readPdfLinks(pdf)
+  const written = await slides.getByRole('link').allInnerTexts()
+  expect(links).toEqual(written.map((text, index) => ({ page: index + 1, url: text.replace('#', '?#') })))
 
   const [slide, diagram] = await Promise.all(
     [slides.nth(1), slides.nth(1).getByRole('figure').getByRole('img')].map((element) => element.boundingBox()),
@@ -44,12 +47,14 @@ test('a story prints as one light landscape page per slide, and a QR code opens 
   const middleOfLeftEdge = 4 * (picture.width * Math.floor(picture.height / 2) + 1)
   expect([...picture.data.subarray(middleOfLeftEdge, middleOfLeftEdge + 3)]).toEqual([255, 255, 255])
   const link = decodeQR(readPng(await comparison.getByRole('img', { name: shareTexts.en.qr.name }).screenshot()))
-  await expect(comparison.getByRole('link')).toHaveAttribute('href', link)
+  await expect(comparison.getByRole('link')).toHaveText(link)
 
   await page.emulateMedia({ media: 'screen' })
   await page.keyboard.press('Escape')
   await expect(page.getByText(/^Step 1 of/)).toBeVisible()
   await page.goto(link)
+  await expect(page.getByText(/^Step 5 of/)).toBeVisible()
+  await page.goto(links[written.indexOf(link)]?.url ?? '')
   await expect(page.getByText(/^Step 5 of/)).toBeVisible()
 })
 

@@ -9,6 +9,7 @@ import { useMessages } from '../../../ui/i18n/messages.ts'
 import { answerNumeral } from '../../answerNumeral.ts'
 import { shrinkBeyond } from '../../projector/shrinkBeyond.ts'
 import type { Still } from '../../stills/still.ts'
+import { printableLink } from './printableLink.ts'
 import css from './SlidePage.module.css'
 import type { ExplainedAnswer, Slide } from './slide.ts'
 
@@ -34,7 +35,7 @@ export function SlidePage({ slide, number }: { readonly slide: Slide; readonly n
         </div>
         <footer className={css.footer}>
           <span>{number}</span>
-          <a href={link}>{link}</a>
+          <a href={printableLink(link, location.href)}>{link}</a>
         </footer>
         <div className={css.qrCode}>{code && <QrImage code={code} />}</div>
       </div>
