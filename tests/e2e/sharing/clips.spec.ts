@@ -6,6 +6,7 @@ import { statusTexts } from '../../../src/app/display/status/texts.ts'
 import { VIDEO_CONFIG } from '../../../src/app/lab/exports/clip/encoder.ts'
 import { clipTexts } from '../../../src/app/lab/exports/clip/texts.ts'
 import { exportTexts } from '../../../src/app/lab/exports/texts.ts'
+import { excerptTexts } from '../../../src/app/lab/share/excerptTexts.ts'
 import { whyTexts } from '../../../src/app/lab/why/texts.ts'
 import { figureTexts } from '../../../src/app/learn/figure/texts.ts'
 import { FOR_TEACHERS } from '../../../src/app/ui/i18n/forTeachers.ts'
@@ -138,6 +139,26 @@ test('by default, a clip shows the faults with the lab’s status, and closes on
   // The start stops short of the end.
   await start.press('End')
   await expect(start).toHaveValue('7980000')
+})
+
+test('a design’s Build tab gives the same clip as its Run tab', async ({ page }) => {
+  const { dialog, labels } = labOf(page)
+  async function describeClip(): Promise<(string | null)[]> {
+    await page.getByRole('button', { name: labels.topBar.share, exact: true }).click()
+    await dialog.getByRole('button', { name: exports.openClip }).click()
+    await expect(saveButton(page, 'gif')).toBeEnabled()
+    const closing = await dialog.getByRole('textbox', { name: excerptTexts.en.closing }).getAttribute('placeholder')
+    const description = [await dialog.innerText(), closing]
+    await page.keyboard.press('Escape')
+    return description
+  }
+  await page.goto('./#/design?challenge=lose-a-server')
+  const openTab = page.getByRole('banner').getByRole('tab', { selected: true })
+  await page.getByRole('region', { name: 'Add a component' }).getByRole('button', { name: 'Cache' }).click()
+  const fromBuild = await describeClip()
+  await expect(openTab).toHaveText('Build')
+  await page.getByRole('tab', { name: 'Run' }).click()
+  expect(await describeClip()).toEqual(fromBuild)
 })
 
 test('a video plays for the announced time @exhaustive', async ({ page, visitor }) => {
