@@ -4,6 +4,11 @@ import { findNearestWord } from '../../sim/interventions/syntax/nearestWord.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { formatNumber } from '../../text/numbers.ts'
 
+/** Names the file, so that its error does not seem to be about a text on screen. */
+export function aboutFile(name: string, why: LocalizedText): LocalizedText {
+  return { en: `${name}: ${why.en}`, fr: `${name}\u202f: ${why.fr}` }
+}
+
 export const emptyFile: LocalizedText = {
   en: 'This file is empty. Save the run again from the Share dialog.',
   fr: 'Ce fichier est vide. Enregistrez de nouveau l’exécution depuis la fenêtre Partager.',

@@ -25,6 +25,8 @@ const NOT_TEXT = /not text in UTF-8|pas un texte en UTF-8/
 const TOO_LARGE = /too large|trop volumineux/
 const NEWER = /newer version|version plus récente/
 
+const naming = (file: string, reason: RegExp) => new RegExp(`${RegExp.escape(file)}\\s?: .*(?:${reason.source})`)
+
 function userOf(page: Page, language: Language) {
   const lab = editorOf(page, language)
   return {
@@ -106,6 +108,14 @@ const importFile =
     return typed
   }
 
+const dropOnImport =
+  (name: string, text: string): Give =>
+  async (user) => {
+    const typed = await showImport(user)
+    await dropFile(user.page, name, text)
+    return typed
+  }
+
 const importText: Give = async (user) => type((await showImport(user)).field, 'pie\n"a": 1')
 
 const importProgress: Give = async ({ runCommand, choose, dialog, language }) => {
@@ -117,8 +127,8 @@ const changeAddress: Give = async ({ page }) => void (await page.evaluate(() => 
 
 const ON_EVERY_PAGE: readonly BadInput[] = [
   ['Open: a link to no pattern', openLink('#/sagga'), /sagga/],
-  ['Open: a file that is not text', openFile(BINARY), NOT_TEXT],
-  ['Import: a file that is too large', importFile(LARGE), TOO_LARGE],
+  ['Open: a file that is not text', openFile(BINARY), naming('input.json', NOT_TEXT)],
+  ['Import: a file that is too large', importFile(LARGE), naming('input.yml', TOO_LARGE)],
   ['a dropped file that is damaged', drop('run.json', '{"faultline": 1, "pattern": "leader-el'), /incomplet/],
   ['Open: a link to no lesson', openLink('#/lesson/sagga'), /sagga/],
   ['Open: a damaged link to a plan', openLink('#/plan?z=abc&end'), /damaged|endommagé/],
@@ -128,8 +138,8 @@ const ON_EVERY_PAGE: readonly BadInput[] = [
   ['Open: a file that is no run', openFile('{"name": "other"}'), /not a valid Faultline run|Faultline valide/],
   ['Open: a file that is too large', openFile(LARGE), TOO_LARGE],
   ['Open: progress from a newer version', openFile(BAD_PROGRESS), NEWER],
-  ['Import: a file that is not text', importFile(BINARY), NOT_TEXT],
-  ['Import: a file that is no design', importFile('pie\n"a": 1'), /Mermaid/],
+  ['Import: a file that is not text', importFile(BINARY), naming('input.yml', NOT_TEXT)],
+  ['Import: a file that is no design', importFile('pie\n"a": 1'), naming('input.yml', /Mermaid/)],
   ['Import: a text that is no design', importText, /Mermaid/],
   ['My progress: a file from a newer version', importProgress, NEWER],
   ['a dropped plan with no such story', drop('plan.json', BAD_PLAN), /none/],
@@ -199,7 +209,19 @@ const PAGES: Readonly<Record<string, readonly BadInput[]>> = {
     ['a plan’s editor: a file that is not text', addFileToPlan, NOT_TEXT],
     ['a dropped fault script', drop('faults.txt', 'crash n1 at 1s'), /Open a run first|Ouvrez d’abord/],
   ],
-  '#/designer': [],
+  '#/designer': [
+    ['Import: a chosen file with no service', importFile('services:'), naming('input.yml', /services/)],
+    [
+      'Import: a dropped file with no service',
+      dropOnImport('compose.yml', 'services:'),
+      naming('compose.yml', /services/),
+    ],
+    [
+      'Import: a dropped design with no component',
+      dropOnImport('shop.json', '{"faultlineDesign": 1}'),
+      naming('shop.json', /components/),
+    ],
+  ],
   '#/lesson/retry': [],
   [LAB_LINK]: [
     ['a line about no node', addLine, /n42/],

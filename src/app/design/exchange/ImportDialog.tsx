@@ -5,9 +5,9 @@ import { writeDesign } from '../../../designer/document/writeDesign.ts'
 import { IMPORT_EXTENSIONS } from '../../../designer/exchange/detectFormat.ts'
 import { scaleAction } from '../../../designer/scaling/scalingTexts.ts'
 import { decodeText } from '../../../runs/files/decodeText.ts'
-import { importFile } from '../../../runs/files/importFile.ts'
+import { aboutFile } from '../../../runs/files/fileErrorTexts.ts'
 import { useSession } from '../../../session/store.ts'
-import type { Language, LocalizedText } from '../../../text/localizedText.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { MAX_FILE_BYTES } from '../../ui/browser/fileLimit.ts'
 import controls from '../../ui/components/controls.module.css'
 import { FileButton } from '../../ui/components/FileButton.tsx'
@@ -18,7 +18,8 @@ import { keepOpenDesign } from '../saved/autosave.ts'
 import { openInBuilder } from '../state/currentDesign.ts'
 import css from './Import.module.css'
 import { ImportPreview } from './ImportPreview.tsx'
-import { clearImport, editImport, openImport, useImportSource } from './importSource.ts'
+import { importFileText } from './importFileText.ts'
+import { clearImport, editImport, useImportSource } from './importSource.ts'
 import { exchangeTexts } from './texts.ts'
 import { useImport } from './useImport.ts'
 
@@ -66,11 +67,7 @@ export function ImportDialog() {
           <ImportPreview result={result} isPending={isPending} />
         </div>
         <div className={css.actions}>
-          <FileButton
-            label={m.open.choose}
-            extensions={IMPORT_EXTENSIONS}
-            onChoose={(file) => void readFile(file, m.language)}
-          />
+          <FileButton label={m.open.choose} extensions={IMPORT_EXTENSIONS} onChoose={(file) => void chooseFile(file)} />
           {design && (
             <button type="button" className={controls.primary} disabled={isPending} onClick={() => void open(design)}>
               {texts.open}
@@ -98,24 +95,18 @@ function edit(text: string): void {
   editImport(text)
 }
 
-async function readFile(file: File, language: Language): Promise<void> {
-  const { showNotice, dismissNotices } = useSession.getState()
-  if (file.size > MAX_FILE_BYTES) return showNotice({ en: exchangeTexts.en.tooLarge, fr: exchangeTexts.fr.tooLarge })
-  const bytes = await file.arrayBuffer().catch(() => null)
-  if (!bytes) return showNotice(toLocalizedText((m) => m.open.unreadable))
-  const decoded = decodeText(new Uint8Array(bytes))
-  if ('why' in decoded) return showNotice(decoded.why)
-  // A file that is refused must not replace a text. In an empty field, it can be corrected.
-  const why = useImportSource.getState().text.trim() !== '' && (await findRefusal(decoded.text, language))
-  if (why) return showNotice(why)
-  dismissNotices()
-  openImport(decoded.text)
+async function chooseFile(file: File): Promise<void> {
+  const why = await readFile(file)
+  if (why) useSession.getState().showNotice(aboutFile(file.name, why))
 }
 
-/** A text is not refused while another of its flowcharts, or a service that was skipped, may give a design. */
-async function findRefusal(text: string, language: Language): Promise<LocalizedText | undefined> {
-  const { why, flowchartLines = [], restorable = [] } = await importFile(text, language, {})
-  return flowchartLines.length > 1 || restorable.length > 0 ? undefined : why
+/** Resolves to the reason if the file is refused. */
+async function readFile(file: File): Promise<LocalizedText | null> {
+  if (file.size > MAX_FILE_BYTES) return { en: exchangeTexts.en.tooLarge, fr: exchangeTexts.fr.tooLarge }
+  const bytes = await file.arrayBuffer().catch(() => null)
+  if (!bytes) return toLocalizedText((m) => m.open.unreadable)
+  const decoded = decodeText(new Uint8Array(bytes))
+  return 'why' in decoded ? decoded.why : importFileText(decoded.text)
 }
 
 async function open(design: Design): Promise<void> {

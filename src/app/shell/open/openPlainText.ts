@@ -3,11 +3,14 @@ import { isImportable } from '../../../designer/exchange/detectFormat.ts'
 import { hasDesign } from '../../../runs/files/fileFormat.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { openImport } from '../../design/exchange/importSource.ts'
+import { useUiStore } from '../../ui/state/uiStore.ts'
 import { addScript } from './addScript.ts'
 
 /** Returns the error, if there is one. */
-export function openPlainText(text: string, fileName: string): LocalizedText | null {
+export async function openPlainText(text: string, fileName: string): Promise<LocalizedText | null> {
   if (!isImportable(text, fileName)) return addScript(text)
+  if (useUiStore.getState().dialog === 'importDesign')
+    return (await import('../../design/exchange/importFileText.ts')).importFileText(text)
   openImport(text)
   return null
 }

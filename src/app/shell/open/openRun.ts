@@ -3,7 +3,7 @@
 
 import { unknownPattern } from '../../../patterns/loadPattern.ts'
 import { decodeText } from '../../../runs/files/decodeText.ts'
-import { scriptReaderNotLoaded } from '../../../runs/files/fileErrorTexts.ts'
+import { aboutFile, scriptReaderNotLoaded } from '../../../runs/files/fileErrorTexts.ts'
 import { isMarkingFile } from '../../../runs/files/isMarkingFile.ts'
 import { isRunFile, readRunFile } from '../../../runs/files/readRunFile.ts'
 import { findLessonId, readLessonLink, writeLessonLink } from '../../../runs/links/lessonLink.ts'
@@ -49,22 +49,23 @@ export async function openFile(file: File): Promise<void> {
  * error, and also for the kinds of file whose opener closes or replaces the dialog itself.
  */
 async function tryOpenFile(file: File): Promise<boolean> {
+  const refuse = (why: LocalizedText) => showError(aboutFile(file.name, why))
   try {
     const isTooLarge = file.size > MAX_FILE_BYTES
     const bytes = new Uint8Array(await file.slice(0, MAX_FILE_BYTES).arrayBuffer())
     if (isMarkingFile(bytes)) return await openClassFile(file).then(() => false)
     const decoded = decodeText(bytes)
-    if ('why' in decoded) return showError(isTooLarge ? toLocalizedText((m) => m.open.tooLarge) : decoded.why)
+    if ('why' in decoded) return refuse(isTooLarge ? toLocalizedText((m) => m.open.tooLarge) : decoded.why)
     const { text } = decoded
     if (isPlanFile(text)) return await openPlan(isTooLarge ? 'refuseLargePlan' : 'openPlanFile', text)
     if (isProgressFile(text)) return await openProgress(file)
-    if (isTooLarge) return showError(toLocalizedText((m) => m.open.tooLarge))
-    if (isRunFile(text)) return await openRunFile(text)
+    if (isTooLarge) return refuse(toLocalizedText((m) => m.open.tooLarge))
+    if (isRunFile(text)) return await openRunFile(text, file.name)
     const reader = await loadTextReader()
-    const error = reader ? reader.openPlainText(text, file.name) : scriptReaderNotLoaded
-    return error !== null && showError(error)
+    const error = reader ? await reader.openPlainText(text, file.name) : scriptReaderNotLoaded
+    return error !== null && refuse(error)
   } catch {
-    return showError(toLocalizedText((m) => m.open.unreadable))
+    return refuse(toLocalizedText((m) => m.open.unreadable))
   }
 }
 
@@ -82,16 +83,17 @@ async function openProgress(file: File): Promise<false> {
   const importer = await loadOrNotify(import('../../learn/progress/importProgress.ts'))
   if (!importer) return false
   const outcome = await importer.mergeProgressFile(file)
-  if ('why' in outcome) return showError(outcome.why)
+  if ('why' in outcome) return showError(aboutFile(file.name, outcome.why))
   importer.useImportOutcome.setState(outcome, true)
   useSession.getState().dismissNotices()
   openDialog('progress')
   return false
 }
 
-async function openRunFile(text: string): Promise<boolean> {
+async function openRunFile(text: string, fileName: string): Promise<boolean> {
   const result = await readRunFile(text)
-  if (!result.ok) return !(await (await loadTextReader())?.offerScaling(text)) && showError(result.why)
+  if (!result.ok)
+    return !(await (await loadTextReader())?.offerScaling(text)) && showError(aboutFile(fileName, result.why))
   // `otherEngine` is set if the run was saved by another engine version. Such a run may play differently, so it opens
   // paused.
   const { run, otherEngine, comparison, dropped } = result
