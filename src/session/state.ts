@@ -124,6 +124,8 @@ export interface SessionState {
   readonly runEvent: RunEvent
   /** It stays the same through edits, so a component can use it as a key. */
   readonly opening: Opening
+  /** The one of “My designs” that the open run continues. It is saved with the session, and is never part of a link. */
+  readonly savedDesignId: string | undefined
   /** The situation that the open run is, or was edited from. */
   readonly origin: Origin | null
   /** How the twin (the second run of a comparison) differs from the open run, or null if there is no twin. */
@@ -162,6 +164,8 @@ export interface OpenOptions {
   readonly walkthrough?: OpenStep
   /** Edit history to restore. The run must be its current branch. */
   readonly history?: EditHistory
+  /** By default, the run continues no saved design, even if one is equal to its own. */
+  readonly savedDesignId?: string | undefined
 }
 
 /** The actions of the session store. If an action returns any problems, it has left the run unchanged. */
@@ -280,6 +284,7 @@ export const INITIAL_STATE: SessionState = {
   otherEngine: null,
   runEvent: { kind: 'closed' },
   opening: { atUs: 0, speed: 1, playing: false, allowsTakeOver: false },
+  savedDesignId: undefined,
   origin: null,
   comparison: null,
   why: null,

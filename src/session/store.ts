@@ -186,6 +186,7 @@ function createOpener({ get, set, bridge, branches, load }: ActionContext) {
         excerpt,
         story: walkthrough || (whatIf && !whatIf.found) ? run : undefined,
       },
+      savedDesignId: options.savedDesignId,
       walkthrough,
       why,
       ...comparisonState(comparison),

@@ -1,5 +1,6 @@
 // What each release left in the browser must open whole. browserState/ holds real visits to each release.
 import { afterEach, expect, test, vi } from 'vitest'
+import { openDesign } from '../../src/designer/openDesign.ts'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
 import { currentBranch } from '../../src/session/branches/tree.ts'
 import { parseSession } from '../../src/session/persistence/savedSession.ts'
@@ -281,6 +282,22 @@ test('the draft that was reset in 2.0.0 can still be restored', async () => {
     text: expect.stringMatching(/^export default/),
     replaced: expect.stringMatching(/^\/\/ Before the reset/),
   })
+})
+
+test.each([
+  ['b1056470', stateb1056470],
+  ['1.0.0', state1_0_0],
+  ['1.1.0', state1_1_0],
+  ['1.2.0', state1_2_0],
+  ['1.10.0', state1_10_0],
+])('an edit continues the design that %s saved', async (_, state) => {
+  const tab = await openTab(state)
+  const [saved] = tab.useMyDesigns.getState().designs
+  const opened = openDesign(saved?.design)
+  if (!saved || 'why' in opened) throw new Error('The design does not open.')
+  const before = { ...saved, design: opened.design }
+  tab.saveEdit(saved.id, before, { ...before, design: { ...opened.design, name: 'Edited' } })
+  expect(tab.useMyDesigns.getState().designs).toMatchObject([{ id: saved.id, design: { name: 'Edited' } }])
 })
 
 const historyEntries = [

@@ -302,3 +302,53 @@ test('closing an idle tab leaves the session that another tab has saved since', 
   await flush()
   expect(browser.last).toContain('seed=2')
 })
+
+describe('the saved design that a run continues', () => {
+  async function openContinuingTab(): Promise<Tab> {
+    const tab = await openEditedTab()
+    tab.useSession.setState({ savedDesignId: 'prod' })
+    await tab.flush()
+    return tab
+  }
+
+  async function continuedAfterLoad(browser: FakeBrowser): Promise<string | undefined> {
+    const tab = openTab('', null, loadToy, browser)
+    await tab.router.openInitial()
+    await tab.flush()
+    expect(tab.state().run).toMatchObject(editedState.run)
+    return tab.state().savedDesignId
+  }
+
+  test('belongs to its history entry, through Back, Forward and a reload', async () => {
+    const tab = await openContinuingTab()
+    await tab.state().openPattern('toy')
+    await tab.flush()
+    expect(tab.state().savedDesignId).toBeUndefined()
+    await navigate(tab, -1)
+    expect(tab.state().savedDesignId).toBe('prod')
+    await navigate(tab, 1)
+    expect(tab.state().savedDesignId).toBeUndefined()
+    await navigate(tab, -1)
+    expect(await continuedAfterLoad(tab.browser)).toBe('prod')
+  })
+
+  test('comes back with the last session, but not with that session’s link', async () => {
+    const { browser } = await openContinuingTab()
+    expect(browser.hash()).not.toContain('prod')
+    expect(await continuedAfterLoad(createFakeBrowser('', browser.last))).toBe('prod')
+    const linked = createFakeBrowser(browser.hash(), browser.last)
+    expect(await continuedAfterLoad(linked)).toBeUndefined()
+    // Nor does a reload of that tab bring it back.
+    expect(await continuedAfterLoad(linked)).toBeUndefined()
+  })
+
+  test('is left behind when the run’s own link is pasted over it', async () => {
+    const tab = await openContinuingTab()
+    tab.browser.navigate(tab.browser.hash())
+    await tab.router.handleNavigation()
+    await tab.flush()
+    expect(tab.state().savedDesignId).toBeUndefined()
+    await navigate(tab, -1)
+    expect(tab.state().savedDesignId).toBe('prod')
+  })
+})

@@ -66,7 +66,7 @@ export function createHistoryEntries({ session, playback, browser, debounce }: H
     if (state.run && (hasOpened ? !isSameWalkthrough || activeId === null : walkthroughChanged && !isSameWalkthrough))
       assignEntry(state)
     if (state.run !== before.run || state.comparison !== before.comparison || walkthroughChanged) updateLink(state)
-    else if (state.tree !== before.tree) debounce(syncUrlAndSave)
+    else if (state.tree !== before.tree || state.savedDesignId !== before.savedDesignId) debounce(syncUrlAndSave)
   })
 
   /** Keeps the current entry if the run is being restored from it or it has no id yet. Otherwise pushes a new one. */
@@ -109,8 +109,16 @@ export function createHistoryEntries({ session, playback, browser, debounce }: H
     if (!history || link === '' || activeId === null) return
     const { speed: currentSpeed, autoSpeed } = playback.usePlayback.getState()
     const speed = autoSpeed ? ('auto' as const) : currentSpeed
-    const { comparison, opening } = store.getState()
-    const current = { link, playheadUs: playback.playhead(), speed, history, comparison, excerpt: opening.excerpt }
+    const { comparison, opening, savedDesignId } = store.getState()
+    const current = {
+      link,
+      playheadUs: playback.playhead(),
+      speed,
+      history,
+      comparison,
+      excerpt: opening.excerpt,
+      savedDesignId,
+    }
     const text = serializeSession(current)
     browser.writeEntry(activeId, text)
     // Merely hiding or closing an idle tab must not replace the session that another tab has saved since.

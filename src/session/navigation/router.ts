@@ -118,6 +118,9 @@ function captureLocation(browser: Browser): () => boolean {
   return () => browser.entryId() === entryId && browser.hash() === hash
 }
 
+/** What leads to a saved session: its own history entry, its link, or a return to the latest run. */
+type Arrival = 'entry' | 'link' | 'return'
+
 function toOpenOptions({ history, playheadUs, speed, comparison, excerpt }: RestoredSession): OpenOptions {
   return {
     history,
@@ -142,14 +145,14 @@ export function createRouter(deps: RouterDeps): Router {
    * Opens a saved session or, failing that, just its link. Returns false only if the text is unusable, so that the
    * caller should open something else.
    */
-  async function openSaved(text: string, fromCurrentEntry: boolean): Promise<boolean> {
+  async function openSaved(text: string, arrival: Arrival): Promise<boolean> {
     const entryId = browser.entryId()
     const isAtSameLocation = captureLocation(browser)
     const saved = await parseSession(text, load)
     if (!isAtSameLocation()) return true
-    if (saved && 'history' in saved) return resume(saved, fromCurrentEntry)
+    if (saved && 'history' in saved) return resume(saved, arrival)
     if (saved?.why === PATTERN_NOT_LOADED) {
-      store.getState().showNotice(PATTERN_NOT_LOADED, { retry: () => void openSaved(text, fromCurrentEntry) })
+      store.getState().showNotice(PATTERN_NOT_LOADED, { retry: () => void openSaved(text, arrival) })
       return true
     }
     const summary = parseSummary(text)
@@ -165,10 +168,12 @@ export function createRouter(deps: RouterDeps): Router {
     return true
   }
 
-  async function resume(saved: RestoredSession, fromCurrentEntry: boolean): Promise<true> {
+  async function resume(saved: RestoredSession, arrival: Arrival): Promise<true> {
     const { history, ignored } = saved
-    if (fromCurrentEntry) entries.expectRestore(history.tree)
-    await store.getState().open(currentBranch(history.tree).run, toOpenOptions(saved))
+    if (arrival === 'entry') entries.expectRestore(history.tree)
+    // A link gives a copy of its design, even if it is the link of the last session.
+    const savedDesignId = arrival === 'link' ? undefined : saved.savedDesignId
+    await store.getState().open(currentBranch(history.tree).run, { ...toOpenOptions(saved), savedDesignId })
     if (ignored.length > 0) store.getState().showNotice(describeLeftOut(ignored))
     return true
   }
@@ -179,7 +184,7 @@ export function createRouter(deps: RouterDeps): Router {
     const saved = text === null ? null : await parseSession(text, load)
     if (!saved || 'why' in saved) return
     browser.writeDeferred(null)
-    await resume(saved, false)
+    await resume(saved, 'return')
     store.getState().showNotice(texts.deferredSessionOpened)
   }
 
@@ -197,7 +202,7 @@ export function createRouter(deps: RouterDeps): Router {
     const last = browser.readLast()
     const isLastOfPattern = parseSummary(last)?.link.startsWith(`#/${patternId}?`)
     const text = entries.savedFor(patternId) ?? (isLastOfPattern ? last : null)
-    if (text === null || !(await openSaved(text, false))) await store.getState().openPattern(patternId)
+    if (text === null || !(await openSaved(text, 'return'))) await store.getState().openPattern(patternId)
   }
 
   /** Shows a page without a run. It gets its own history entry, with no saved session, so that Back can return to it. */
@@ -214,7 +219,7 @@ export function createRouter(deps: RouterDeps): Router {
   }
 
   function lastRunFallback(savedText: string): Fallback {
-    return { title: texts.openLastRun, open: () => void openSaved(savedText, false) }
+    return { title: texts.openLastRun, open: () => void openSaved(savedText, 'return') }
   }
 
   return {
@@ -222,11 +227,11 @@ export function createRouter(deps: RouterDeps): Router {
       const entryId = browser.entryId()
       const hash = browser.hash()
       const entryText = entryId === null ? null : browser.readEntry(entryId)
-      if (entryText !== null && (await openSaved(entryText, true))) return
+      if (entryText !== null && (await openSaved(entryText, 'entry'))) return
       if (entryId !== null) browser.replace(hash, null)
       const lastSaved = browser.readLast()
       const shouldRestore = lastSaved !== null && (hash === '' || hash === parseSummary(lastSaved)?.link)
-      if (!shouldRestore || !(await openSaved(lastSaved, false))) {
+      if (!shouldRestore || !(await openSaved(lastSaved, hash === '' ? 'return' : 'link'))) {
         if (hash === '' || isPageHash(hash)) await openPage(hash || START_HASH, entryId)
         else await openUnlessNavigatedAway(hash, lastSaved === null ? [] : [lastRunFallback(lastSaved)])
       }
@@ -244,10 +249,12 @@ export function createRouter(deps: RouterDeps): Router {
         return openPage(hash, null)
       }
       const entryText = entryId === null ? null : browser.readEntry(entryId)
-      if (entryText === null || !(await openSaved(entryText, true))) {
+      if (entryText === null || !(await openSaved(entryText, 'entry'))) {
         if (isPageHash(hash)) return openPage(hash, entryId)
         if (entryId !== null) browser.replace(hash, null)
-        if (hash !== '' && hash !== entries.link()) await openUnlessNavigatedAway(hash)
+        // The open run's own link keeps it open, but as a copy of its design.
+        if (hash === entries.link()) store.setState({ savedDesignId: undefined })
+        else if (hash !== '') await openUnlessNavigatedAway(hash)
       }
       // If nothing was opened, the current run takes over the new entry.
       const hasNavigatedAgain = browser.entryId() !== null && browser.entryId() !== entryId

@@ -28,6 +28,7 @@ export interface SessionToSave {
   readonly comparison: Comparison | null
   /** The one that the run was opened with. After an edit the link has none, but the clip's dialog still starts from it. */
   readonly excerpt?: Excerpt | undefined
+  readonly savedDesignId?: string | undefined
 }
 
 export interface RestoredSession extends Omit<SessionToSave, 'link' | 'speed'> {
@@ -87,7 +88,8 @@ export function serializeSummary({ link, playheadUs }: Pick<SessionToSave, 'link
   return JSON.stringify({ link, playheadUs })
 }
 
-function serializeInFull({ link, playheadUs, speed, history, comparison, excerpt }: SessionToSave): string {
+function serializeInFull(session: SessionToSave): string {
+  const { link, playheadUs, speed, history, comparison, excerpt, savedDesignId } = session
   const runIndexes = new Map<Run, RunIndex>()
   const indexOf = (run: Run) => {
     const index = runIndexes.get(run) ?? runIndexes.size
@@ -105,6 +107,7 @@ function serializeInFull({ link, playheadUs, speed, history, comparison, excerpt
     future: future.map((move) => toSavedMove(move, indexOf)),
     compare: comparison ? printComparison(comparison) : [],
     excerpt,
+    savedDesignId,
     // This must come last, because the `indexOf` calls above fill `runIndexes`.
     runs: [...runIndexes.keys()].map(toRunFile),
   }
@@ -194,6 +197,7 @@ export async function parseSession(
     },
     comparison: currentResult?.comparison ?? null,
     excerpt: parseExcerpt(saved.excerpt),
+    savedDesignId: typeof saved.savedDesignId === 'string' ? saved.savedDesignId : undefined,
     ignored: [...usable.flatMap((result) => result?.leftOut ?? []), ...listUnknownClaims(savedBranches, resolver)],
   }
 }

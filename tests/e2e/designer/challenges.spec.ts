@@ -51,6 +51,12 @@ test('a design is checked, repaired, handed in and marked', async ({ page }) => 
   await expect(card.getByRole('img', { name: 'done' })).toBeVisible()
   await card.getByRole('button').click()
   await expect(task).toContainText('At most 50 workers (4 used)')
+  // The resumed attempt is continued.
+  await page.getByRole('application', { name: 'Canvas' }).getByRole('group', { name: 'API', exact: true }).click()
+  await workers.fill('3')
+  await workers.press('Enter')
+  await page.getByRole('banner').getByRole('link', { name: 'Designer' }).click()
+  await expect(page.getByRole('region', { name: 'My designs' }).getByRole('listitem')).toHaveCount(1)
 
   await dropFile(page, 'class.csv', `Name,Link\nStudent A,${link}\n`)
   await page.getByRole('checkbox', { name: 'One hot key' }).check()

@@ -94,12 +94,49 @@ test('an interview template opens with its note, which outlasts an edit and a re
   await expect(page.getByText('The simulation has no bandwidth')).toBeVisible()
 })
 
-test('an import is saved, and two tabs that edit it keep both versions', async ({ page, context }) => {
-  await page.goto('./#/design')
+async function importProd(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Import' }).click()
-  await page.getByRole('dialog').getByRole('textbox').fill('flowchart LR\n  Users --> API')
+  await page.getByRole('dialog').getByRole('textbox').fill('---\ntitle: Prod\n---\nflowchart LR\n  Users --> API')
   await page.getByRole('button', { name: 'Open the design' }).click()
   await expect(box(page, 'API')).toBeVisible()
+}
+
+async function rename(page: Page, name: string): Promise<void> {
+  await page.getByRole('tab', { name: 'Build' }).click()
+  await page.getByRole('textbox', { name: 'Name', exact: true }).fill(name)
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(name)
+}
+
+test('a copy from an import or from one’s own link never replaces its original', async ({ page, context }) => {
+  await page.goto('./#/designer')
+  await importProd(page)
+  await expect(page).toHaveURL(/#\/design\?/)
+  const other = await context.newPage()
+  await other.goto(page.url())
+  await rename(other, 'From the link')
+  await other.close()
+
+  await goHome(page)
+  await importProd(page)
+  await page.reload()
+  await rename(page, 'From the file')
+  await goHome(page)
+  await expect(savedCards(page)).toContainText(['From the file', 'From the link', 'Prod'])
+
+  // The original itself is continued, also as the last session.
+  await savedCards(page).last().getByRole('button').first().click()
+  await rename(page, 'Prod 2')
+  await page.goto('about:blank')
+  await page.goto('./')
+  await rename(page, 'Prod 3')
+  await goHome(page)
+  await expect(savedCards(page)).toHaveText([/Prod 3/, /From the file/, /From the link/])
+})
+
+test('an import is saved, and two tabs that edit it keep both versions', async ({ page, context }) => {
+  await page.goto('./#/design')
+  await importProd(page)
 
   const other = await context.newPage()
   await other.goto('./#/designer')

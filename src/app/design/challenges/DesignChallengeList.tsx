@@ -35,7 +35,7 @@ function ChallengeCard({ challenge }: { readonly challenge: DesignChallenge & De
   const isDone = useIsDone(challengeKey(DESIGN_ID, id))
   const design = useMemo(() => writeDesign(start), [start])
   const attempt = useMyDesigns(({ designs }) => designs.find(({ challenge }) => challenge === id))
-  const action = attempt ? { onClick: () => resumeAttempt(id, attempt.design) } : { href: designChallengeLink(id) }
+  const action = attempt ? { onClick: () => resumeAttempt(attempt) } : { href: designChallengeLink(id) }
   return (
     <DesignCard design={design} title={text(title)} subtitle={difficulties[difficulty]} {...action}>
       {isDone && <Tick />}

@@ -16,6 +16,7 @@ import { useAutoCollapse } from '../../learn/challenges/useAutoCollapse.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
+import type { SavedDesign } from '../saved/savedDesign.ts'
 import { useDesign } from '../state/currentDesign.ts'
 import { startAgain } from './attempt.ts'
 import { CheckStatus } from './CheckStatus.tsx'
@@ -46,10 +47,10 @@ export function DesignChallengeTask({ document, pattern, run }: Props) {
   if (!challenge) return null
   const { title, task, hints, budget, start, queueObjectives = [] } = challenge
   const workers = countWorkers(design)
-  const resume = async (saved: DesignDocument) => {
+  const resume = async (saved: SavedDesign) => {
     // The button is about to disappear.
     details.current?.querySelector('summary')?.focus()
-    const why = await resumeAttempt(challenge.id, saved)
+    const why = await resumeAttempt(saved)
     if (why) useSession.getState().showNotice(why)
   }
   return (

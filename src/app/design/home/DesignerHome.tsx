@@ -45,9 +45,7 @@ export function DesignerHome() {
           <TemplateCard key={template.id} template={template} />
         ))}
       </CardSection>
-      <MyDesigns
-        onOpen={({ design, challenge }) => (challenge ? resumeAttempt(challenge, design) : openInBuilder(design))}
-      />
+      <MyDesigns onOpen={(saved) => (saved.challenge ? resumeAttempt(saved) : openInBuilder(saved.design, saved.id))} />
       <CardSection title={texts.interviews} columns={3}>
         {INTERVIEW_TEMPLATES.map((template) => (
           <TemplateCard key={template.id} template={template} />

@@ -7,7 +7,7 @@ import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { CardSection, DesignCard } from '../cards/DesignCard.tsx'
 import { copyName } from './copyName.ts'
-import { deleteDesign, restoreDesign, saveDesign, useMyDesigns } from './designStore.ts'
+import { addDesign, deleteDesign, restoreDesign, useMyDesigns } from './designStore.ts'
 import { distinctNames } from './distinctNames.ts'
 import css from './MyDesigns.module.css'
 import type { SavedDesign } from './savedDesign.ts'
@@ -33,7 +33,7 @@ export function MyDesigns({ onOpen }: { onOpen(saved: SavedDesign): void }) {
     return saved.challenge === undefined ? date : `${texts.challenge} · ${date}`
   }
   function duplicate(saved: SavedDesign): void {
-    saveDesign({ ...saved, design: { ...saved.design, name: copyName(nameOf(saved), designs.map(nameOf)) } })
+    addDesign({ ...saved, design: { ...saved.design, name: copyName(nameOf(saved), designs.map(nameOf)) } })
   }
   function remove(saved: SavedDesign): void {
     if (deleteDesign(saved)) setDeleted([saved, ...deleted])

@@ -1,10 +1,13 @@
-import { afterEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { PRIVATE_RUN_HASH } from '../../../session/navigation/privateRun.ts'
 import { INITIAL_STATE, type SessionState } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
 import { createFakeStorage } from '../../../session/testing/fakeStorage.ts'
 import { ENGINE, type Run } from '../../../sim/run.ts'
-import { startAutosave } from './autosave.ts'
+import { keepOpenDesign, startAutosave } from './autosave.ts'
+import { addDesign, saveEdit } from './designStore.ts'
+import type { DesignWork } from './savedDesign.ts'
+import { savedTexts } from './texts.ts'
 
 vi.mock('../../../session/store.ts', async () => ({ useSession: (await import('zustand')).create(() => ({})) }))
 vi.mock('../../../session/navigation/router.ts', () => ({ isEmbedded: false }))
@@ -51,4 +54,79 @@ test('an edit of the run that leaves the design as it is saves nothing', () => {
 test('nothing is saved from a private replay or a story', () => {
   expect(namesSavedAfter([EDIT], PRIVATE_RUN_HASH)).toEqual([])
   expect(namesSavedAfter([{ walkthrough: { id: 'slack-2022', stepId: 'start', step: 0 } }, EDIT])).toEqual([])
+})
+
+describe('with “Prod” in My designs', () => {
+  let storage = createFakeStorage()
+  let prodId = ''
+  const showNotice = vi.fn()
+  const workOf = (name: string) => ({ design: runOf(name).design }) as DesignWork
+  const stored = () =>
+    Object.values(storage.entries)
+      .map((text) => JSON.parse(text).design.name)
+      .sort()
+  const open = (run: Run, savedDesignId?: string) =>
+    useSession.setState({ run, savedDesignId, runEvent: { kind: 'opened' } })
+  const change = (name: string, kind: 'edited' | 'undone' | 'redone' = 'edited') =>
+    useSession.setState(({ run }) => ({ run: { ...run, ...runOf(name) }, runEvent: { kind } }))
+
+  beforeEach(() => {
+    storage = createFakeStorage()
+    vi.stubGlobal('localStorage', storage.entries)
+    vi.stubGlobal('location', { hash: '#/design?z=' })
+    showNotice.mockClear()
+    useSession.setState({ ...INITIAL_STATE, showNotice })
+    prodId = addDesign(workOf('Prod')).id
+    return startAutosave()
+  })
+
+  test('a run that continues it replaces it', () => {
+    open(runOf('Prod'), prodId)
+    change('Prod 2')
+    change('Prod 3')
+    expect(stored()).toEqual(['Prod 3'])
+    expect(showNotice).not.toHaveBeenCalled()
+  })
+
+  test('a copy becomes one more design, even if undo makes the two equal again', () => {
+    open(runOf('Prod'))
+    change('Test')
+    change('Prod', 'undone')
+    change('Test', 'redone')
+    expect(stored()).toEqual(['Prod', 'Test'])
+    expect(JSON.parse(storage.entries[`faultline.design.${prodId}`] ?? '').design.name).toBe('Prod')
+    expect(showNotice).not.toHaveBeenCalled()
+  })
+
+  test('an equal import adds nothing until it is edited', () => {
+    open(runOf('Prod'))
+    keepOpenDesign()
+    expect(stored()).toEqual(['Prod'])
+    change('Test')
+    expect(stored()).toEqual(['Prod', 'Test'])
+  })
+
+  test('another import is saved at once, and continued', () => {
+    open(runOf('Other'))
+    keepOpenDesign()
+    expect(stored()).toEqual(['Other', 'Prod'])
+    change('Other 2')
+    expect(stored()).toEqual(['Other 2', 'Prod'])
+  })
+
+  test('an attempt at a challenge is continued too', () => {
+    open({ ...runOf('Prod'), challenge: 'cold-start' })
+    change('Attempt')
+    change('Attempt 2')
+    expect(stored()).toEqual(['Attempt 2', 'Prod'])
+  })
+
+  test('a version that was saved in the meantime stays, and the user is told once', () => {
+    open(runOf('Prod'), prodId)
+    saveEdit(prodId, workOf('Prod'), workOf('Theirs'))
+    change('Mine')
+    change('Mine 2')
+    expect(stored()).toEqual(['Mine 2', 'Theirs'])
+    expect(showNotice.mock.calls).toMatchObject([[{ en: savedTexts.en.changedElsewhere }]])
+  })
 })

@@ -6,27 +6,25 @@ import { runEventIn } from '../../../session/runEvents.ts'
 import type { SessionState } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
 import { toLocalizedText } from '../../ui/i18n/messages.ts'
-import { findDesign, saveDesign, useMyDesigns } from './designStore.ts'
+import { addDesign, findDesign, saveEdit, useMyDesigns } from './designStore.ts'
 import { type DesignWork, isSameWork } from './savedDesign.ts'
 import { savedTexts } from './texts.ts'
 
-/** The saved design that the open run continues. It only serves to tell the user when the two part ways. */
-let continuedId: string | undefined
-
 /** Saves each edit of the design, until the returned function is called. */
 export function startAutosave(): () => void {
-  continueFrom(useSession.getState())
   return useSession.subscribe((session, before) => {
     const event = runEventIn(session, before)
-    if (event === 'opened') continueFrom(session)
-    else if (event) saveIfChanged(workOf(session), workOf(before))
+    if (event && event !== 'opened') saveIfChanged(session.savedDesignId, workOf(before), workOf(session))
   })
 }
 
-/** Saves the open design although it has not been edited, as after an import. */
+/** Saves the design that has just been imported. If an equal one is saved already, the import remains a copy of it. */
 export function keepOpenDesign(): void {
   const work = workOf(useSession.getState())
-  if (work) save(work, work)
+  if (!work || findDesign(work)) return
+  const saved = addDesign(work)
+  useSession.setState({ savedDesignId: saved.id })
+  if (isRefused(saved.id)) report('storageRefused')
 }
 
 /** Returns null if there is nothing to save. A story and a student's run are not the user's own work. */
@@ -35,23 +33,18 @@ function workOf({ run, walkthrough }: SessionState): DesignWork | null {
   return { design: run.design, challenge: run.challenge }
 }
 
-function continueFrom(session: SessionState): void {
-  const work = workOf(session)
-  continuedId = work ? findDesign(work)?.id : undefined
-}
-
-function saveIfChanged(work: DesignWork | null, before: DesignWork | null): void {
-  if (work && before && !isSameWork(work, before)) save(work, before)
-}
-
-function save(work: DesignWork, before: DesignWork): void {
-  const wasRefused = useMyDesigns.getState().unsaved.some(({ id }) => id === continuedId)
-  const saved = saveDesign(work, before)
-  const { designs, unsaved } = useMyDesigns.getState()
-  const hasForked = designs.some((other) => other !== saved && other.id === continuedId && !isSameWork(other, before))
-  continuedId = saved.id
-  if (unsaved.includes(saved) && !wasRefused) report('storageRefused')
+function saveIfChanged(continuedId: string | undefined, before: DesignWork | null, work: DesignWork | null): void {
+  if (!work || !before || isSameWork(work, before)) return
+  const wasRefused = isRefused(continuedId)
+  const { id } = saveEdit(continuedId, before, work)
+  const hasForked = id !== continuedId && useMyDesigns.getState().designs.some((other) => other.id === continuedId)
+  if (id !== continuedId) useSession.setState({ savedDesignId: id })
+  if (isRefused(id) && !wasRefused) report('storageRefused')
   else if (hasForked) report('changedElsewhere')
+}
+
+function isRefused(id: string | undefined): boolean {
+  return useMyDesigns.getState().unsaved.some((saved) => saved.id === id)
 }
 
 function report(problem: 'storageRefused' | 'changedElsewhere'): void {

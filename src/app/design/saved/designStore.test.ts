@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { createFakeStorage } from '../../../session/testing/fakeStorage.ts'
 import { copyName } from './copyName.ts'
 import { distinctNames } from './distinctNames.ts'
+import type { SavedDesign } from './savedDesign.ts'
 
 let storage = createFakeStorage()
 
@@ -31,7 +32,8 @@ async function openTab() {
   return {
     ...store,
     state: store.useMyDesigns.getState,
-    edit: (from: string, to: string) => store.saveDesign(work(to), work(from)),
+    add: (name: string) => store.addDesign(work(name)),
+    edit: (shown: SavedDesign, to: string) => store.saveEdit(shown.id, shown, work(to)),
   }
 }
 
@@ -42,55 +44,61 @@ const storedNames = () =>
 
 test('edits continue one design after a reload, and starting over makes another', async () => {
   const first = await openTab()
-  first.edit('template', 'a')
-  first.edit('a', 'b')
+  const b = first.edit(first.add('a'), 'b')
   const reloaded = await openTab()
-  reloaded.edit('b', 'c')
+  reloaded.edit(b, 'c')
   expect(storedNames()).toEqual(['c'])
-  reloaded.edit('template', 'd')
+  reloaded.saveEdit(undefined, work('template'), work('d'))
   expect(storedNames()).toEqual(['c', 'd'])
 })
 
 test('two tabs that edit one design each keep their version, and neither deletes the other’s', async () => {
   const first = await openTab()
-  const shown = first.edit('template', 'shared')
+  const shown = first.add('shared')
   const second = await openTab()
-  second.edit('shared', 'theirs')
+  const theirs = second.edit(shown, 'theirs')
   expect(first.deleteDesign(shown)).toBe(false)
-  first.edit('shared', 'mine')
-  second.edit('theirs', 'theirs again')
-  first.edit('mine', 'mine again')
+  const mine = first.edit(shown, 'mine')
+  second.edit(theirs, 'theirs again')
+  first.edit(mine, 'mine again')
   expect(storedNames()).toEqual(['mine again', 'theirs again'])
 })
 
 test('an edit that passes through the contents of another design leaves that design alone', async () => {
   const tab = await openTab()
-  tab.edit('template', 'a')
-  tab.edit('template', 'a')
-  tab.edit('a', 'b')
+  const other = tab.add('a')
+  tab.edit(tab.edit(tab.add('template'), 'a'), 'b')
   expect(storedNames()).toEqual(['a', 'b'])
+  expect(tab.state().designs).toContain(other)
 })
 
-test('a design that is imported twice is kept once, apart from an attempt at a challenge', async () => {
+test('a design is found whatever the order of its fields, but is no attempt at a challenge', async () => {
   const tab = await openTab()
   const { name, ...rest } = work('a').design
-  tab.saveDesign(work('a'))
-  tab.saveDesign({ design: { ...rest, name } })
-  expect(storedNames()).toEqual(['a'])
-  tab.saveDesign({ ...work('a'), challenge: 'cold-start' })
-  expect(storedNames()).toEqual(['a', 'a'])
+  const saved = tab.add('a')
+  expect(tab.findDesign({ design: { ...rest, name } })).toBe(saved)
+  expect(tab.findDesign({ ...work('a'), challenge: 'cold-start' })).toBeUndefined()
+})
+
+test('a design that is deleted and restored is still continued', async () => {
+  const tab = await openTab()
+  const shown = tab.add('a')
+  tab.deleteDesign(shown)
+  tab.restoreDesign(shown)
+  tab.edit(shown, 'b')
+  expect(storedNames()).toEqual(['b'])
 })
 
 test('a refused edit is stored once there is room, beside what another tab has written since', async () => {
   const first = await openTab()
-  first.edit('template', 'shared')
-  const other = first.edit('template', 'other')
+  const shared = first.add('shared')
+  const other = first.add('other')
   storage.isFull = true
-  const refused = first.edit('shared', 'mine')
+  const refused = first.edit(shared, 'mine')
   expect(first.state().unsaved).toEqual([refused])
   storage.isFull = false
   const second = await openTab()
-  second.edit('shared', 'theirs')
+  second.edit(shared, 'theirs')
   first.deleteDesign(other)
   expect(storedNames()).toEqual(['mine', 'theirs'])
   expect(first.state().unsaved).toEqual([])
@@ -99,8 +107,7 @@ test('a refused edit is stored once there is room, beside what another tab has w
 test('without storage, a design lasts as long as its tab', async () => {
   vi.stubGlobal('localStorage', undefined)
   const tab = await openTab()
-  tab.edit('template', 'a')
-  const saved = tab.edit('a', 'b')
+  const saved = tab.edit(tab.add('a'), 'b')
   expect(tab.state()).toMatchObject({ designs: [saved], unsaved: [saved] })
 })
 
@@ -114,7 +121,7 @@ test('damaged and newer entries are reported and left alone', async () => {
   }
   Object.assign(storage.entries, unreadable, { 'faultline.design.good': entry({}) })
   const tab = await openTab()
-  tab.deleteDesign(tab.edit('a', 'b'))
+  tab.deleteDesign(tab.saveEdit('good', work('a'), work('b')))
   expect(tab.state()).toMatchObject({ designs: [], hasUnreadable: true })
   expect({ ...storage.entries }).toEqual(unreadable)
 })

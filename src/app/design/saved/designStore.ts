@@ -1,6 +1,4 @@
-// The designs kept in this browser, each under its own storage key. A run carries no id: an edit replaces the saved
-// design that equals what was edited, and otherwise adds one. So a reload continues the same design, and a tab never
-// replaces a version that it has not shown. An entry that this version cannot read is left as it is.
+// The designs kept in this browser, each under its own storage key. An entry that this version cannot read is left as it is.
 import { create } from 'zustand'
 import { keysWithPrefix } from '../../../session/persistence/storage.ts'
 import { createStoredValues, onStorageChange, warnOfUnsavedWork } from '../../../session/persistence/storedValue.ts'
@@ -63,9 +61,22 @@ export function findDesign(work: DesignWork): SavedDesign | undefined {
   return useMyDesigns.getState().designs.find((saved) => isSameWork(saved, work))
 }
 
-/** Saves `work` in place of the design that equals `before`, or else as a new one. */
-export function saveDesign(work: DesignWork, before = work): SavedDesign {
-  const id = findDesign(before)?.id ?? newId()
+export function addDesign(work: DesignWork): SavedDesign {
+  refresh()
+  return save(newId(), work)
+}
+
+/**
+ * Saves `work` in place of the design `id`, if that still equals `before`, and otherwise as a new one. So a copy never
+ * replaces its original, and a tab never replaces a version that it has not shown.
+ */
+export function saveEdit(id: string | undefined, before: DesignWork, work: DesignWork): SavedDesign {
+  refresh()
+  const continued = useMyDesigns.getState().designs.find((saved) => saved.id === id && isSameWork(saved, before))
+  return save(continued?.id ?? newId(), work)
+}
+
+function save(id: string, work: DesignWork): SavedDesign {
   const saved = { id, savedAt: Date.now(), challenge: work.challenge, design: work.design }
   write(id, saved)
   persistStorage()
@@ -82,8 +93,9 @@ export function deleteDesign(saved: SavedDesign): boolean {
   return true
 }
 
+/** It gets its id back if that is free, so that the runs that continued it still do. */
 export function restoreDesign(deleted: SavedDesign): void {
   refresh()
-  const id = newId()
+  const id = storedDesign(deleted.id).read() ? newId() : deleted.id
   write(id, { ...deleted, id })
 }

@@ -10,7 +10,8 @@ const en = {
   unreadable: 'Some saved designs are damaged, or need a newer version of Faultline. They have not been deleted.',
   storageRefused:
     'This design could not be saved, because the browser’s storage is full or unavailable. Use Share to keep it as a link or a file.',
-  changedElsewhere: 'This design was also edited in another tab. Both versions are kept in My designs.',
+  changedElsewhere:
+    'Another version of this design has been saved, perhaps in another tab. Both are kept in My designs.',
 }
 
 const fr: typeof en = {
@@ -27,7 +28,7 @@ const fr: typeof en = {
   storageRefused:
     'Impossible d’enregistrer cette architecture\u202f: le stockage du navigateur est plein ou indisponible. Utilisez Partager pour la conserver sous forme de lien ou de fichier.',
   changedElsewhere:
-    'Cette architecture a aussi été modifiée dans un autre onglet. Les deux versions sont conservées dans Mes architectures.',
+    'Une autre version de cette architecture a été enregistrée, peut-être dans un autre onglet. Les deux sont conservées dans Mes architectures.',
 }
 
 export const savedTexts = { en, fr }

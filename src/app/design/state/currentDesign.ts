@@ -16,12 +16,12 @@ export function useDesign(document: DesignDocument): Design {
   return useMemo(() => requireDesign(document), [document])
 }
 
-/** Opens a design on the Build tab. Resolves to the reason if it is refused. */
-export async function openInBuilder(document: unknown): Promise<LocalizedText | null> {
+/** Opens a design on the Build tab, as a copy unless it has a `savedDesignId`. Resolves to the reason if it is refused. */
+export async function openInBuilder(document: unknown, savedDesignId?: string): Promise<LocalizedText | null> {
   const result = openDesign(document)
   if ('why' in result) return result.why
   const run = { ...defaultRun(result.pattern), design: result.design }
-  const [problem] = await useSession.getState().open(run, { playing: false })
+  const [problem] = await useSession.getState().open(run, { playing: false, savedDesignId })
   if (!problem) showDesignTab('build')
   return problem?.why ?? null
 }

@@ -26,11 +26,13 @@ export async function explainViolation(run: Run, claim: string, at: number): Pro
 
 /** A search that starts in a “what if?” keeps the way back to its step, but nothing else of the story. */
 function openFound(run: Run, claim: string, options: OpenOptions) {
-  const { open, opening } = useSession.getState()
+  const { open, opening, run: searched, savedDesignId } = useSession.getState()
   const story = opening.story ?? opening.whatIf?.found?.story
   const whatIf = opening.whatIf &&
     story && { stepRef: opening.whatIf.stepRef, violatedInStory: [], found: { claim, story } }
-  return open(run, { speed: 'auto', playing: false, whatIf, ...options })
+  // The design is still the user's, but the run that was found is no attempt at a challenge.
+  const continued = searched?.challenge === undefined ? { savedDesignId } : {}
+  return open(run, { speed: 'auto', playing: false, whatIf, ...continued, ...options })
 }
 
 /** Highlights the evidence once the playhead and the simulation have both reached it, unless the run changes first. */
