@@ -16,7 +16,7 @@ async function enlarge(page: Page, hash: string, node: string, language: Languag
   await lab.open(hash)
   await lab.node(node).press('Enter')
   await lab.inspector.getByRole('button', { name: texts.enlarge }).first().click()
-  const drawing = lab.dialog.getByRole('region', { name: /^(Statechart|Diagramme|Saga|Message)/ })
+  const drawing = lab.dialog.getByRole('region', { name: /^(Statechart|Diagramme|Saga|Message|Transaction)/ })
   return {
     ...lab,
     drawing,
