@@ -28,6 +28,8 @@ export interface ToolInputProps extends StageControls {
   onMenu?(target: Selection | LinkChoice | null, at: MenuAnchor): void
   /** If true, the select tool opens its target's menu instead of the inspector. */
   readonly selectsWithMenu?: boolean
+  /** The nodes whose statechart is beside the drawing. */
+  readonly chartedNodes?: readonly string[] | undefined
 }
 
 /** The drawing that receives the input. Lengths are in px, measured from the top left corner of `root`. */

@@ -153,6 +153,7 @@ export function Stage(props: Props) {
               selected={isSameSelection(selection, { kind: 'node', id: node.id })}
               marked={markedNodes.includes(node.id)}
               highlighted={highlightedNodes.includes(node.id)}
+              charted={props.chartedNodes?.includes(node.id)}
               tabbable={isSameSelection(input.tabStop, { kind: 'node', id: node.id })}
             />
           ))}

@@ -39,7 +39,8 @@ export function StatechartBox({ box, titleX, name, tone, active, unreached, sele
       aria-pressed={selected}
       aria-label={name}
       {...(active && { 'aria-current': 'true' as const })}
-      onPointerEnter={() => callbacks.onHover(true)}
+      // A chart that appears under a resting pointer is entered too, but without any movement.
+      onPointerMove={({ movementX, movementY }) => (movementX !== 0 || movementY !== 0) && callbacks.onHover(true)}
       onPointerLeave={() => callbacks.onHover(false)}
       onFocus={() => callbacks.onFocus(true)}
       onBlur={() => callbacks.onFocus(false)}

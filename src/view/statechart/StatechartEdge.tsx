@@ -1,8 +1,8 @@
 // Draws a statechart's arrows and their labels.
-import { curveBumpY, line } from 'd3-shape'
 import type { Tone } from '../../pattern-api/role.ts'
 import type { Box, Point } from '../geometry/boxes.ts'
 import type { Label } from './boxContent.ts'
+import { arrowheadPath, edgePath } from './edgeShape.ts'
 import { LINE_HEIGHT } from './measureText.ts'
 import styles from './Statechart.module.css'
 import { toneStyle } from './StatechartBox.tsx'
@@ -86,21 +86,4 @@ export function SelfLoop({ box: { x, y, width, height }, ...look }: SelfLoopProp
       <path className={styles.arrowhead} d={`M${right} ${centreY + 6}l7-4v8z`} />
     </g>
   )
-}
-
-const smoothLine = line<Point>(
-  ({ x }) => x,
-  ({ y }) => y,
-).curve(curveBumpY)
-
-/** Returns a smooth curve through the points that is vertical at each of them. */
-function edgePath(points: readonly Point[]): string {
-  return smoothLine(points) ?? ''
-}
-
-/** Returns an arrowhead whose tip is at the last point. */
-function arrowheadPath(points: readonly Point[]): string {
-  const [before, tip] = points.slice(-2) as [Point, Point]
-  const back = tip.y > before.y ? -8 : 8
-  return `M${tip.x} ${tip.y}l-4.5 ${back}h9z`
 }

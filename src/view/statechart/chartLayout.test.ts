@@ -12,12 +12,17 @@ import { countCrossings } from './arrangement.ts'
 import { findArrows, isBareArrow } from './arrows.ts'
 import { PADDING } from './boxContent.ts'
 import { type ChartLayout, nameAreaOf, type PlacedEdge, placeLoopLabels, sourceBoxId } from './chartLayout.ts'
-import { fitFullChart, fitSmallChart } from './fitChart.ts'
+import { endsOf, sampleCurve } from './edgeShape.ts'
+import { fitFullChart, fitProjectedChart, fitSmallChart } from './fitChart.ts'
 import { chooseEdgesToLabel, placeFloatingLabels } from './floatingLabels.ts'
 import { type ChartContent, createLabeller } from './labeller.ts'
 
 /** The inspector's width in px, with a scrollbar. */
 const PANEL_WIDTH = 304
+
+const PROJECTOR = { width: 1280, height: 720 }
+/** The room that a chart would have on that screen without a picture, beside a column for its last transition. */
+const WITHOUT_PICTURE = { width: 870, height: 661 }
 
 const nestedMachine = setup({ guards: { ok: () => true }, delays: { lease: 5 } }).createMachine({
   id: 'nested',
@@ -119,20 +124,6 @@ function obstaclesOf({ boxes, edges }: ChartLayout): { readonly name: string; re
   ]
 }
 
-/** Samples the curve that StatechartEdge.tsx draws through the points. */
-function sampleCurve(points: PlacedEdge['points']): Point[] {
-  return points.slice(1).flatMap((to, index) => {
-    const from = points[index] as Point
-    return Array.from({ length: 21 }, (_, step) => {
-      const u = step / 20
-      // A cubic Bézier curve with both control points vertically halfway between its ends.
-      const x = from.x + (to.x - from.x) * (3 * u * u - 2 * u * u * u)
-      const y = from.y + (to.y - from.y) * (1.5 * u - 1.5 * u * u + u * u * u)
-      return { x, y }
-    })
-  })
-}
-
 /** Returns the boxes and labels that an unrelated edge runs through. */
 function findEdgeCollisions(layout: ChartLayout): string[] {
   return layout.edges.flatMap((edge) => {
@@ -214,8 +205,21 @@ describe.each(cases)('statechart layout: %s', (_, machine, content, chart) => {
     },
   )
 
+  test('on the projector, it leaves the picture a third of the width, and its French words stay legible', () => {
+    if (machine === nestedMachine) return
+    const labeller = createLabeller(content, 'fr')
+    const { layout, zoom, frame } = fitProjectedChart(chart, labeller, PROJECTOR)
+    expect(frame.width).toBeLessThanOrEqual((2 / 3) * PROJECTOR.width)
+    expect([layout.width * zoom <= frame.width, layout.height * zoom <= frame.height]).toEqual([true, true])
+    if (14 * zoom < 16) expect(zoom).toBeGreaterThanOrEqual(fitFullChart(chart, labeller, WITHOUT_PICTURE).zoom)
+    const obstacles = obstaclesOf(layout)
+    expect(findOverlaps(obstacles)).toEqual([])
+    expect(obstacles.filter(({ rect }) => !isInside(rect, layout))).toEqual([])
+    expect(findEdgeCollisions(layout)).toEqual([])
+  })
+
   test.each(['en', 'fr'] as const)(
-    'the small layout (%s) shows every state and edge, and labels a highlighted transition',
+    'the small layout (%s) shows every state and edge, and labels a highlighted transition without hiding it',
     (lang) => {
       const labeller = createLabeller(content, lang)
       const { layout, zoom } = fitSmallChart(chart, labeller, PANEL_WIDTH)
@@ -237,6 +241,10 @@ describe.each(cases)('statechart layout: %s', (_, machine, content, chart) => {
         if (machine !== nestedMachine)
           expect((edge.label ?? floatingLabel)?.lines.join(' ') ?? '', edge.id).toBe(labeller.words(edge))
         if (!floatingLabel || machine === nestedMachine) continue
+        expect(
+          endsOf(edge.points).filter((end) => overlaps(end, floatingLabel)),
+          edge.id,
+        ).toEqual([])
         expect(
           layout.boxes.filter((box) => !box.isCompound && overlaps(box, floatingLabel)).map(({ id }) => id),
         ).toEqual([])

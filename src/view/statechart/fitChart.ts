@@ -1,5 +1,5 @@
 // Fits a statechart to the room that it has. All lengths are in px.
-import { greatest } from 'd3-array'
+import { cross, greatest } from 'd3-array'
 import { clamp } from '../../sim/clamp.ts'
 import type { Statechart } from '../../sim/machine/statechart.ts'
 import type { Size } from '../geometry/boxes.ts'
@@ -16,12 +16,14 @@ interface StyledChart extends FittedChart {
   readonly style: ChartStyle
 }
 
-/** From the roomiest to the narrowest. A floating label of two lines fits between their rows. */
+type Layouter = (style: ChartStyle) => ChartLayout
+
+/** From the roomiest to the narrowest. A floating label of two lines fits between their rows, and leaves both ends of its arrow in view. */
 const BARE_STYLES = [
   { maxTitleWidth: 116, edgesep: 16 },
   { maxTitleWidth: 92, edgesep: 14 },
   { maxTitleWidth: 72, edgesep: 6 },
-].map(({ maxTitleWidth, edgesep }): ChartStyle => ({ maxTitleWidth, spacing: { nodesep: 14, edgesep, ranksep: 46 } }))
+].map(({ maxTitleWidth, edgesep }): ChartStyle => ({ maxTitleWidth, spacing: { nodesep: 14, edgesep, ranksep: 66 } }))
 
 /** In order of preference, which is for words on two lines. */
 const LABELLED_STYLES = [
@@ -41,6 +43,35 @@ const SMALL_LABELLED = { minZoom: 0.85, maxHeight: 400 }
 /** Beyond `max`, a chart grows only with a frame that is taller than `tallFrame`, as on a projector. */
 const FULL_ZOOM = { min: 0.8, max: 2, tallFrame: 661 }
 
+/** For a chart that would otherwise be too small on the projector: every width of label, and less space around them. */
+const COMPACT_STYLES = cross(
+  [170, 200, 230, 320, 150, 135, 120, 105],
+  [220, 150, 116],
+  (maxLabelWidth, maxTitleWidth): ChartStyle => ({
+    maxTitleWidth,
+    maxLabelWidth,
+    spacing: { nodesep: 14, edgesep: 10, ranksep: 30 },
+  }),
+)
+
+/** A slide's sizes are those of this screen, and scale with the real one. */
+const SLIDE = { width: 1280, height: 720 }
+
+/** The zoom at which words are 16 px. */
+const LEGIBLE_ZOOM = 1.15
+
+/** The shares of the screen's width that a projected chart may take, and the heights of its heading, best first. */
+const PROJECTED_ROOMS = [
+  { share: 1 / 2, heading: 172 },
+  { share: 1 / 2, heading: 144 },
+  { share: 0.58, heading: 144 },
+  { share: 0.58, heading: 116 },
+  { share: 2 / 3, heading: 116 },
+]
+const MIN_PROJECTED_SHARE = 0.4
+/** On an upright screen, the chart is above the slide, and takes this share of the height. */
+const UPRIGHT_SHARE = 0.4
+
 /** Returns a chart that is no wider than `width`. It has no labels if they would make it too small or too tall. */
 export function fitSmallChart(chart: Statechart, labeller: Labeller, width: number): FittedChart {
   const layOut = layouterOf(chart, labeller)
@@ -51,35 +82,73 @@ export function fitSmallChart(chart: Statechart, labeller: Labeller, width: numb
 }
 
 /** Returns a labelled chart that fills the frame. It overflows if it would otherwise be too small to read. */
-export function fitFullChart(chart: Statechart, labeller: Labeller, { width, height }: Size): FittedChart {
+export function fitFullChart(chart: Statechart, labeller: Labeller, frame: Size): FittedChart {
   const layOut = layouterOf(chart, labeller)
-  const maxZoom = FULL_ZOOM.max * Math.max(1, height / FULL_ZOOM.tallFrame)
-  const zoomOf = (size: Size) => Math.min(maxZoom, width / size.width, height / size.height)
-  const tight = largestOf(layOut, LABELLED_STYLES, zoomOf)
-  const { style } = tight
+  const tight = largestOf(layOut, LABELLED_STYLES, zoomToFill(frame))
   // Roominess never makes the words smaller than their normal size, or the chart overflow.
-  const minZoom = Math.max(ROOMY.minShare * tight.zoom, clamp(tight.zoom, FULL_ZOOM.min, 1))
-  const { layout, zoom } =
-    ROOMY.rankseps
-      .map((ranksep) => largestOf(layOut, [{ ...style, spacing: { ...style.spacing, ranksep } }], zoomOf))
-      .find((roomy) => roomy.zoom >= minZoom) ?? tight
+  const { layout, zoom } = spreadOut(layOut, tight, frame, clamp(tight.zoom, FULL_ZOOM.min, 1))
   return { layout, zoom: Math.max(FULL_ZOOM.min, zoom) }
 }
 
+/**
+ * Returns a labelled chart for a column of the projector's screen, and its frame, below the column's heading. It takes
+ * more than half of the width, or some of the heading's height, only to keep its words legible.
+ */
+export function fitProjectedChart(
+  chart: Statechart,
+  labeller: Labeller,
+  screen: Size,
+): FittedChart & { readonly frame: Size } {
+  const layOut = layouterOf(chart, labeller)
+  const scale = Math.min(screen.width / SLIDE.width, screen.height / SLIDE.height)
+  const legibleZoom = LEGIBLE_ZOOM * Math.max(1, scale)
+  const rooms =
+    screen.height >= screen.width
+      ? [{ width: screen.width, height: Math.floor(UPRIGHT_SHARE * screen.height) }]
+      : PROJECTED_ROOMS.map(({ share, heading }) => ({
+          width: Math.floor(share * screen.width),
+          height: Math.floor(screen.height - heading * scale),
+        }))
+  const fitIn = (room: Size, styles: readonly ChartStyle[]) => largestOf(layOut, styles, zoomToFill(room))
+  const roomy = rooms.find((room) => fitIn(room, LABELLED_STYLES).zoom >= legibleZoom)
+  const room = roomy ?? (rooms.at(-1) as Size)
+  const { layout, zoom } = roomy
+    ? spreadOut(layOut, fitIn(room, LABELLED_STYLES), room, legibleZoom)
+    : fitIn(room, [...LABELLED_STYLES, ...COMPACT_STYLES])
+  const width = Math.ceil(Math.max(MIN_PROJECTED_SHARE * screen.width, layout.width * zoom))
+  return { layout, zoom, frame: { width, height: room.height } }
+}
+
+function zoomToFill({ width, height }: Size): (size: Size) => number {
+  const maxZoom = FULL_ZOOM.max * Math.max(1, height / FULL_ZOOM.tallFrame)
+  return (size) => Math.min(maxZoom, width / size.width, height / size.height)
+}
+
+/** Widens the gaps between a chart's rows, as far as that costs little of its zoom and leaves it `minZoom`. */
+function spreadOut(layOut: Layouter, tight: StyledChart, frame: Size, minZoom: number): FittedChart {
+  const { style } = tight
+  return (
+    ROOMY.rankseps
+      .map((ranksep) => largestOf(layOut, [{ ...style, spacing: { ...style.spacing, ranksep } }], zoomToFill(frame)))
+      .find(({ zoom }) => zoom >= Math.max(ROOMY.minShare * tight.zoom, minZoom)) ?? tight
+  )
+}
+
 /** Returns a function that lays the chart out in any style, with the same arrangement. */
-function layouterOf(chart: Statechart, labeller: Labeller): (style: ChartStyle) => ChartLayout {
+function layouterOf(chart: Statechart, labeller: Labeller): Layouter {
   const arrangement = chooseArrangement((trial) =>
     layOutChart(chart, labeller, LABELLED_STYLES[0] as ChartStyle, trial),
   )
-  return (style) => layOutChart(chart, labeller, style, arrangement)
+  const layouts = new Map<ChartStyle, ChartLayout>()
+  return (style) => {
+    const layout = layouts.get(style) ?? layOutChart(chart, labeller, style, arrangement)
+    layouts.set(style, layout)
+    return layout
+  }
 }
 
 /** Lays a chart out in the first of the styles with the highest zoom, which is rounded down to a whole percentage. */
-function largestOf(
-  layOut: (style: ChartStyle) => ChartLayout,
-  styles: readonly ChartStyle[],
-  zoomOf: (size: Size) => number,
-): StyledChart {
+function largestOf(layOut: Layouter, styles: readonly ChartStyle[], zoomOf: (size: Size) => number): StyledChart {
   const charts = styles.map((style) => {
     const layout = layOut(style)
     return { style, layout, zoom: Math.floor(100 * zoomOf(layout)) / 100 }

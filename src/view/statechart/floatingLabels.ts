@@ -1,11 +1,14 @@
 // The small layout of a large statechart has no space for labels. Instead, a few edges at a time get a floating label,
-// placed where it covers neither states nor other labels. All lengths are in px.
-import { pairs } from 'd3-array'
+// placed where it covers neither states nor other labels, and as little as possible of the arrows. All lengths are in px.
+import { cross, extent, least, mean, pairs, sum } from 'd3-array'
+import { clamp } from '../../sim/clamp.ts'
 import { type Box, overlaps, type Point } from '../geometry/boxes.ts'
 import { isBareArrow } from './arrows.ts'
 import { type Label, measureLabel } from './boxContent.ts'
 import { type ChartLayout, nameAreaOf, type PlacedEdge, sourceBoxId } from './chartLayout.ts'
+import { endsOf, sampleCurve } from './edgeShape.ts'
 import type { Labeller } from './labeller.ts'
+import { LINE_HEIGHT } from './measureText.ts'
 
 export interface FloatingLabel extends Point, Label {
   readonly edge: PlacedEdge
@@ -32,10 +35,17 @@ export interface HorizontalBounds {
 }
 
 const SIDE_MARGIN = 3
-/** Horizontal offsets of a label from its edge, as fractions of the label's width, best first. */
-const LABEL_OFFSET_FRACTIONS = [0, -0.22, 0.22, -0.44, 0.44]
+/** The space that a label leaves beside its arrow, which clears the arrowhead. */
+const ARROW_GAP = 6
+/** The widths at which a label may wrap, as shares of the room. */
+const WIDTH_SHARES = [1, 0.8, 0.65, 0.5, 0.4, 0.3]
+/** Hiding a part of a labelled arrow costs this much more than hiding as much of another. */
+const LABELLED_ARROW_WEIGHT = 20
 
-/** Places the labels in order of priority. A label with no free position is skipped. */
+/**
+ * Places the labels in order of priority. A label is skipped if it has no free position that leaves both ends of
+ * its arrow in view.
+ */
 export function placeFloatingLabels(
   layout: ChartLayout,
   edges: readonly PlacedEdge[],
@@ -45,22 +55,47 @@ export function placeFloatingLabels(
   const floatingLabels: FloatingLabel[] = []
   // Of a compound state, only the name must stay visible.
   const boxes = layout.boxes.map((box) => (box.isCompound ? nameAreaOf(box, layout.edges) : box))
-  const isFree = (candidate: Box) => ![...boxes, ...floatingLabels].some((other) => overlaps(candidate, other))
+  const curves = new Map(layout.edges.map((edge) => [edge, sampleCurve(edge.points)]))
+  const hiddenShare = (edge: PlacedEdge, label: Box) =>
+    mean(curves.get(edge) ?? [], (point) => Number(covers(label, point))) ?? 0
+  const leavesInView = ({ points }: PlacedEdge, label: Box) => !endsOf(points).some((end) => overlaps(label, end))
   for (const edge of edges) {
-    const label = measureLabel(labeller.words(edge), bounds.right - bounds.left - 2 * SIDE_MARGIN)
-    const { width, height } = label
-    const candidates = anchorsAlong(edge.points).flatMap(({ x, y }) =>
-      LABEL_OFFSET_FRACTIONS.map((shift) => ({
-        x: Math.min(Math.max(x - width * (0.5 + shift), bounds.left + SIDE_MARGIN), bounds.right - width - SIDE_MARGIN),
-        y: y - height / 2,
-        width,
-        height,
-      })),
+    const mustShow = [edge, ...floatingLabels.map((label) => label.edge)]
+    const free = listCandidates(labeller.words(edge), edge, bounds).filter(
+      (label) =>
+        label.y >= 0 &&
+        label.y + label.height <= layout.height &&
+        ![...boxes, ...floatingLabels].some((other) => overlaps(label, other)) &&
+        mustShow.every((shown) => leavesInView(shown, label)),
     )
-    const position = candidates.find(isFree)
-    if (position) floatingLabels.push({ edge, ...label, ...position })
+    const best = least(free, (label) =>
+      sum(layout.edges, (other) => hiddenShare(other, label) * (edges.includes(other) ? LABELLED_ARROW_WEIGHT : 1)),
+    )
+    if (best) floatingLabels.push({ edge, ...best })
   }
   return floatingLabels
+}
+
+/** Returns the places of a label on either side of its edge and across it, the widest and the most central first. */
+function listCandidates(words: string, { points }: PlacedEdge, bounds: HorizontalBounds): (Point & Label)[] {
+  const [left, right] = [bounds.left + SIDE_MARGIN, bounds.right - SIDE_MARGIN]
+  const curve = sampleCurve(points)
+  const labels = WIDTH_SHARES.map((share) => measureLabel(words, share * (right - left)))
+  return cross(labels, anchorsAlong(points)).flatMap(([label, anchor]) => {
+    const { width, height } = label
+    // Centred on the anchor, or reaching up or down from the gap between two rows.
+    const tops = [anchor.y - height / 2, anchor.y + LINE_HEIGHT - height, anchor.y - LINE_HEIGHT]
+    return tops.flatMap((y) => {
+      const xs = curve.filter((point) => point.y >= y && point.y <= y + height).map(({ x }) => x)
+      const [from = anchor.x, to = anchor.x] = extent(xs)
+      const sides = [to + ARROW_GAP, from - ARROW_GAP - width, anchor.x - width / 2]
+      return sides.map((x) => ({ ...label, x: clamp(x, left, right - width), y }))
+    })
+  })
+}
+
+function covers(box: Box, { x, y }: Point): boolean {
+  return x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height
 }
 
 /** Returns candidate label positions along an edge, starting with those nearest to its middle. */

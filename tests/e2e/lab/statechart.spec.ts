@@ -3,10 +3,8 @@ import type { Page } from '@playwright/test'
 import { detailTexts } from '../../../src/app/lab/inspector/detailTexts.ts'
 import { CHART_FRAME } from '../../tools/chartFrame.ts'
 import { sample } from '../../tools/level.ts'
-import { findViolations } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { type Language, labOf } from '../support/lab.ts'
-import { startWhatIf } from '../support/startWhatIf.ts'
 
 const ELECTION = '#/leader-election?situation=first-election&at=0s'
 
@@ -158,7 +156,13 @@ test('a message’s chart tells a timeout, a redelivery and an ack that comes to
   await next.click()
   await expect(told).toContainText(/is ignored\s*on an acknowledgement from Worker 1$/)
   await expect(taken).toHaveText(/^an ack/)
-  await expect(told).toContainText('deliveries: 2 · delivered to: Worker 2')
+  await expect(told.getByRole('listitem')).toHaveText(['deliveries: 2', 'delivered to: Worker 2'])
+})
+
+test('a state that is left within its instant is told, and both its arrows are lit', async ({ page }) => {
+  const { dialog, taken } = await enlarge(page, '#/message-queue?situation=longer-than-the-lease&at=32s', 'queue')
+  await expect(dialog.locator('[aria-live]')).toContainText('the others → visible → delivered')
+  await expect(taken).toHaveCount(2)
 })
 
 test('the chart opens on the user’s own saga, and says when its node has forgotten it', async ({ page }) => {
@@ -172,116 +176,12 @@ test('the chart opens on the user’s own saga, and says when its node has forgo
   await lab.node('orchestrator').press('Enter')
   const figure = lab.inspector.getByRole('figure').first()
   await expect(figure).toHaveAccessibleName('Saga #23')
-  await expect(figure.getByRole('option').first()).toHaveText(/^Saga #1\d \(running/)
+  await expect(figure.getByRole('option').nth(1)).toHaveText(/^Saga #1\d \(running/)
   await lab.seek(1.5)
   await expect(figure).toContainText(detailTexts.en.notes.crashed)
   await lab.seek(2)
   await expect(figure).toContainText(detailTexts.en.notes.forgotten)
   await expect(figure.getByRole('button', { name: /current state/ })).toHaveCount(0)
-})
-
-test('on the projector, a node’s menu opens its chart, and closing it returns to the same step', async ({ page }) => {
-  const { dialog, labels } = labOf(page)
-  const headline = page.getByRole('banner')
-  const leader = page.getByRole('main').getByRole('button', { name: /^n\d, leader/ })
-  const current = dialog.getByRole('button', { name: /current state/ })
-  await page.goto('./#/leader-election?story=one-leader-or-two&step=heartbeats')
-  const { next, showAnswer } = labels.walkthrough
-  await expect(page.getByRole('button', { name: new RegExp(`^(${next}|${showAnswer})$`) })).toBeVisible()
-  await page.keyboard.press('p')
-  await expect(page.locator('[data-slide-state]')).toBeVisible()
-  const caption = (await headline.textContent()) ?? ''
-  const address = page.url()
-  await page.keyboard.press('w')
-  const name = await leader.getAttribute('aria-label')
-  await leader.press('Enter')
-  await expect(page.getByRole('menuitem').last()).toBeInViewport({ ratio: 1 })
-  await page.getByRole('menuitem', { name: /^Statechart of n\d/ }).press('Enter')
-  await expect(current).toHaveAccessibleName(/^leader/)
-  expect((await current.getByText('leader').boundingBox())?.height).toBeGreaterThan(24)
-  expect(await findViolations(page)).toEqual([])
-
-  await page.keyboard.press('PageUp')
-  await page.keyboard.press('PageUp')
-  await expect(current).not.toHaveAccessibleName(/^leader/)
-  await page.keyboard.press('Escape')
-  await expect(dialog).toHaveCount(0)
-  await expect(leader).toHaveAccessibleName(name ?? '')
-  await expect(leader).toBeFocused()
-  await page.keyboard.press('w')
-  await expect(headline).toHaveText(caption)
-  await expect(page).toHaveURL(address)
-})
-
-async function projectChart(page: Page, step: string, node: RegExp) {
-  const { dialog } = labOf(page)
-  await startWhatIf(page, step)
-  await page.keyboard.press('End')
-  await page.getByRole('main').getByRole('button', { name: node }).press('Enter')
-  await page.getByRole('menuitem', { name: /^Statechart of / }).press('Enter')
-  return { dialog, told: dialog.locator('[aria-live]'), current: dialog.getByRole('button', { name: /current state/ }) }
-}
-
-const FENCING = 'split-brain?story=leader-who-overslept&step=fencing-token'
-
-test('the projector shows a saga first, and can switch to its orchestrator', async ({ page }) => {
-  const { dialog, told, current } = await projectChart(
-    page,
-    'saga?story=last-step-first&step=fully-compensated',
-    /^Orchestrator/,
-  )
-  await expect(dialog).toHaveAccessibleName('Saga #2')
-  await expect(told).toContainText('compensating → compensated')
-  await dialog.getByRole('radio', { name: 'Orchestrator' }).check()
-  await expect(dialog).toHaveAccessibleName('Statechart of the orchestrator')
-  await expect(current).toHaveAccessibleName(/^idle/)
-})
-
-test('a consumer’s menu opens the chart of its group, whose controller is not in the picture', async ({ page }) => {
-  const { dialog } = labOf(page)
-  await startWhatIf(page, 'partitioned-log?story=one-consumer-too-many&step=spare-takes-over')
-  await page.keyboard.press('End')
-  await page
-    .getByRole('main')
-    .getByRole('button', { name: /^Consumer 1/ })
-    .press('Enter')
-  await page.getByRole('menuitem', { name: 'Statechart of the controller' }).press('Enter')
-  await expect(dialog).toHaveAccessibleName('Group A')
-  await expect(dialog.getByRole('button', { name: /current state/ })).toHaveAccessibleName(/^stable/)
-})
-
-test('two transitions of one instant each get their step, in both directions', async ({ page }) => {
-  const { told, current } = await projectChart(page, FENCING, /^Server A, /)
-  await expect(told).toContainText('fenced off → follower')
-  await page.keyboard.press('ArrowLeft')
-  for (const key of ['ArrowLeft', 'ArrowRight']) {
-    await page.keyboard.press(key)
-    await expect(told).toContainText('leader → fenced off')
-    await expect(current).toHaveAccessibleName(/^fenced/)
-    await page.keyboard.press(key)
-    await expect(current).toHaveAccessibleName(key === 'ArrowLeft' ? /^leader/ : /^(?!fenced|leader)/)
-  }
-})
-
-test('the speaker window steps through a projected chart, which has no code', async ({ page }) => {
-  const { dialog, told } = await projectChart(page, FENCING, /^Server A, /)
-  await expect(dialog).toBeVisible()
-  await page.keyboard.press('Escape')
-  await expect(dialog).toHaveCount(0)
-  const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')])
-  await page
-    .getByRole('main')
-    .getByRole('button', { name: /^Server A, / })
-    .press('Enter')
-  await page.getByRole('menuitem', { name: /^Statechart of / }).press('Enter')
-  await expect(told).toContainText('fenced off → follower')
-  await expect(dialog).not.toContainText(/\[|All transitions/)
-  await expect(speaker.getByRole('heading', { level: 1 })).toBeVisible()
-  await speaker.keyboard.press('ArrowLeft')
-  await speaker.getByRole('button', { name: 'Back' }).click()
-  await expect(told).toContainText('leader → fenced off')
-  await speaker.getByRole('button', { name: 'Next' }).click()
-  await expect(told).toContainText('fenced off → follower')
 })
 
 test('a crashed node’s chart says why no state is lit', async ({ page }) => {
@@ -292,4 +192,41 @@ test('a crashed node’s chart says why no state is lit', async ({ page }) => {
   await previous.click()
   await expect(current).toBeVisible()
   await expect(note).toHaveCount(0)
+})
+
+test('a picked saga stays through an edit and another selection, until the user’s next request', async ({ page }) => {
+  const lab = labOf(page)
+  await lab.open('#/saga?requestRate=20&until=4s&at=1s')
+  await lab.node('orchestrator').press('Enter')
+  const figure = lab.inspector.getByRole('figure').first()
+  const picker = figure.getByRole('combobox', { name: 'Follow' })
+  await picker.selectOption('15')
+  await lab.node('stock').press('Enter')
+  await page.keyboard.press('p')
+  await expect(page).toHaveURL(/do=pause/)
+  await lab.seek(0.1)
+  await lab.node('orchestrator').press('Enter')
+  await expect(figure).toHaveAccessibleName('Saga #15')
+  await expect(figure).toContainText(detailTexts.en.notes.notStarted)
+  await picker.selectOption({ label: 'Choose automatically' })
+  await expect(figure).toHaveAccessibleName('Saga #1')
+
+  await picker.selectOption('1')
+  await lab.seek(1)
+  await expect(figure).toHaveAccessibleName('Saga #1')
+  await page.getByRole('button', { name: 'Place an order' }).click()
+  await lab.seek(1.09)
+  await expect(figure).toHaveAccessibleName('Saga #23')
+})
+
+test('a consumer’s inspector has the chart of its own group', async ({ page }) => {
+  const lab = labOf(page)
+  await lab.open('#/partitioned-log?situation=group-falls-behind&at=1s', 'overview')
+  const consumers = lab.pictureParts.getByRole('button', { name: /^Consumer/ })
+  const figure = lab.inspector.getByRole('figure').first()
+  await consumers.and(page.locator('[data-node=c1]')).press('Enter')
+  await expect(figure).toHaveAccessibleName('Group A')
+  await expect(figure.getByRole('button', { name: /current state/ })).toBeVisible()
+  await consumers.last().press('Enter')
+  await expect(figure).toHaveAccessibleName('Group B')
 })

@@ -9,15 +9,17 @@ import css from './Pair.module.css'
 
 interface Props {
   readonly situation: Situation
+  readonly hidesTwin?: boolean
   children(side: Side, run: Run, title: string): ReactNode
 }
 
-export function Pair({ situation, children }: Props) {
+export function Pair({ situation, hidesTwin = false, children }: Props) {
   // Each variant keeps its place, whichever of them is the open run.
   const isSwapped = openSide.useStore(({ run }) => run?.variant === situation.twin?.variant)
+  const both = isSwapped ? [twin, openSide] : [openSide, twin]
   return (
     <div className={css.pair}>
-      {(isSwapped ? [twin, openSide] : [openSide, twin]).map((side) => (
+      {(hidesTwin ? [openSide] : both).map((side) => (
         <TitledRun key={side === twin ? 'twin' : 'open'} side={side}>
           {children}
         </TitledRun>

@@ -7,6 +7,7 @@ import { openSide, type Side } from '../../../session/side.ts'
 import { useSession } from '../../../session/store.ts'
 import type { ToolInputProps } from '../../../view/input/useToolInput.tsx'
 import type { Selection } from '../../../view/selection.ts'
+import { useProjectedChart } from '../../display/statechart/projectedChart.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { selectQuietly } from '../../ui/state/panels.ts'
@@ -31,12 +32,14 @@ export function useStageControls(side: Side): ToolInputProps | null {
   const selectsWithMenu = useSelectsWithMenu()
   const evidence = useEvidence(side)
   const highlightedNodes = useMemo(() => evidence.flatMap(({ nodes }) => nodes), [evidence])
+  const chartedNodes = useProjectedChart((chart) => chart?.marked)
   if (!topology) return null
   return {
     topology,
     selection,
     markedNodes,
     highlightedNodes,
+    chartedNodes,
     frames: side.frames,
     lang: language,
     tool,

@@ -14,10 +14,11 @@ interface Props {
   readonly step: Step | undefined
   /** Arranges the runs and turns their pictures as at this size, whatever room they have. */
   readonly turnsAsIn?: Size | undefined
+  readonly hidesTwin?: boolean
   children(side: Side, turnsAsIn: Size | undefined): ReactNode
 }
 
-export function StepSides({ step, turnsAsIn, children }: Props) {
+export function StepSides({ step, turnsAsIn, hidesTwin = false, children }: Props) {
   const isComparison = useSession(({ comparison }) => comparison !== null)
   const names = useSideNames()
   const root = useRef<HTMLDivElement>(null)
@@ -29,7 +30,7 @@ export function StepSides({ step, turnsAsIn, children }: Props) {
   )
   return (
     <div ref={root} className={css.sides} data-stacked={isStacked}>
-      {(isComparison ? [openSide, twin] : [openSide]).map((side) => (
+      {(isComparison && !hidesTwin ? [openSide, twin] : [openSide]).map((side) => (
         <figure key={side === twin ? 'twin' : 'main'} className={css.side}>
           {names.open && <figcaption>{side === twin ? names.twin : names.open}</figcaption>}
           {children(side, pictureSize)}

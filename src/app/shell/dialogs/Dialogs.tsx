@@ -56,11 +56,6 @@ const ProgressDialog = lazyComponent(
   async () => (await import('../../learn/myProgress/ProgressDialog.tsx')).ProgressDialog,
   closeOnLoadError,
 )
-const ProjectedChart = lazyComponent(
-  async () => (await import('../../teach/projector/ProjectedChart.tsx')).ProjectedChart,
-  closeOnLoadError,
-  { preload: false },
-)
 const RequestDialog = lazyComponent(
   async () => (await import('../../lab/requests/RequestDialog.tsx')).RequestDialog,
   closeOnLoadError,
@@ -121,8 +116,6 @@ export function Dialogs({ pattern, run }: Props) {
           <SearchDialog key={`${approvedRun.pattern} ${claim.id}`} run={approvedRun} pattern={pattern} claim={claim} />
         )
       )
-    case 'statechart':
-      return pattern && run && <ProjectedChart pattern={pattern} run={run} />
     case 'faults':
       return pattern && run && <FaultsDialog run={run} pattern={pattern} />
     case 'adjust':

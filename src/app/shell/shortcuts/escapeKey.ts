@@ -1,10 +1,11 @@
 // Handles the Escape key when no dialog or focused element has handled it. Each press does the first of these that
 // applies: deselect the tool, clear marked nodes and the highlighted violation, close the explanation or the inspector
-// of a selection, or end the comparison. On the projector, the last resort is to end a “what if?”, and then to leave.
+// of a selection, or end the comparison. On the projector, it then closes the statechart, ends a “what if?”, and leaves.
 
 import { useSession } from '../../../session/store.ts'
 import { SELECT_TOOL } from '../../../view/input/tools/toolset.ts'
 import { endComparison } from '../../display/comparison/comparisonActions.ts'
+import { closeChart, useProjectedChart } from '../../display/statechart/projectedChart.ts'
 import { closeWhy } from '../../display/why/whyActions.ts'
 import { endWhatIf, isWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { closeProjector } from '../../teach/projector/projectorMode.ts'
@@ -17,6 +18,7 @@ function findEscapeAction(): (() => void) | null {
   const isProjected = screenHas('slides')
   if (tool.kind !== 'select') return () => useUiStore.setState({ tool: SELECT_TOOL })
   if (isProjected && why) return closeWhy
+  if (useProjectedChart.getState() && markedNodes.length === 0) return closeChart
   if (isProjected && markedNodes.length === 0) return isWhatIf() ? endWhatIf : closeProjector
   // Ignore a violation from another run: it is no longer highlighted, so there is nothing to clear.
   if (markedNodes.length > 0 || (violation && violation.run === run))

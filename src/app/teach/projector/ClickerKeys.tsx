@@ -1,8 +1,9 @@
 // Lets a presentation remote move through the course plan from its cover, a part that the lab shows or a “what
-// if?”. A story has its own keys, once it has loaded.
+// if?”, and through a statechart's transitions. A story has its own keys, once it has loaded.
 
 import { useLayoutEffect } from 'react'
 import { useSession } from '../../../session/store.ts'
+import { useProjectedChart } from '../../display/statechart/projectedChart.ts'
 import { isWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { isDisabledKey } from '../../ui/state/characterKeys.ts'
 import { screenHas } from '../../ui/state/screenMode.ts'
@@ -45,7 +46,8 @@ function onKeyDown(event: KeyboardEvent): void {
   if (!action || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || isDisabledKey(event)) return
   if (!screenHas('slides') || useUiStore.getState().dialog !== null) return
   const isOwnSlide = !useSession.getState().walkthrough && (isWhatIf() || slidePosition() !== null)
-  if (!(isOwnSlide || isSlideLoading()) || document.querySelector('[role=menu], dialog[open]')) return
+  const isForChart = useProjectedChart.getState() !== null && action !== openSpeaker
+  if (!(isOwnSlide || isForChart || isSlideLoading()) || document.querySelector('[role=menu], dialog[open]')) return
   // A setting that is being typed keeps its keys, however it was reached.
   if (event.target instanceof Element && event.target.matches(':read-write') && !event.key.startsWith('Page')) return
   // A slider, a toolbar or a drawing that was reached by keyboard needs the arrow keys.
@@ -53,5 +55,5 @@ function onKeyDown(event: KeyboardEvent): void {
     event.target instanceof Element && event.target.closest('input, [role=slider], [role=toolbar], [role=application]')
   if (usesArrows && !wasFocusedByPointer && event.key.startsWith('Arrow')) return
   event.preventDefault()
-  if (!event.repeat) action()
+  if (!event.repeat || isForChart) action()
 }

@@ -8,6 +8,7 @@ import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Pair } from '../../display/comparison/Pair.tsx'
 import { usePicture } from '../../display/picture/usePicture.ts'
+import { useProjectedChart } from '../../display/statechart/projectedChart.ts'
 import { useViolationMarks } from '../../lab/claims/useViolationMarks.ts'
 import { OverviewArea } from '../../lab/stage/OverviewArea.tsx'
 import { useContextMenu } from '../../lab/stage/useContextMenu.tsx'
@@ -28,12 +29,21 @@ export function ProjectedDrawing({ pattern }: { readonly pattern: Pattern }) {
   const [scriptedIds] = useState(nodeIds)
   // A story has no place for the nodes that a setting or a variant brings.
   const places = nodeIds === scriptedIds ? story?.places : undefined
+  // A statechart follows the open run, and takes the room of the other.
+  const isAlone = useProjectedChart((chart) => chart !== null)
   const draw = (side: Side) => <RunDrawing pattern={pattern} side={side} step={step} places={places} />
-  if (comparison?.pair) return <Pair situation={comparison.pair}>{draw}</Pair>
+  if (comparison?.pair)
+    return (
+      <Pair situation={comparison.pair} hidesTwin={isAlone}>
+        {draw}
+      </Pair>
+    )
   if (!comparison || !stepRef) return draw(openSide)
   return (
     <div className={css.stepSides}>
-      <StepSides step={step}>{draw}</StepSides>
+      <StepSides step={step} hidesTwin={isAlone}>
+        {draw}
+      </StepSides>
     </div>
   )
 }

@@ -10,6 +10,7 @@ import { heightOf, TRACK_ROOM } from '../../../view/timeline/track/trackPaths.ts
 import { useTrackContents } from '../../../view/timeline/track/useTrackContents.ts'
 import { useSize } from '../../../view/useSize.ts'
 import { textFrames } from '../../display/playback/useFrame.ts'
+import { useProjectedChart } from '../../display/statechart/projectedChart.ts'
 import { slowTimeOf, useTrackRuns } from '../../lab/timeline/useTrackRuns.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import css from './ProjectedMarks.module.css'
@@ -20,9 +21,11 @@ interface Props {
 }
 
 export function ProjectedMarks(props: Props) {
+  const runs = useTrackRuns()
+  const hasChart = useProjectedChart((chart) => chart !== null)
   return (
     <div className={css.marks} aria-hidden="true">
-      {useTrackRuns().map((trackRun, index) => (
+      {(hasChart ? runs.slice(0, 1) : runs).map((trackRun, index) => (
         <RunMarks key={index} {...props} {...trackRun} />
       ))}
     </div>

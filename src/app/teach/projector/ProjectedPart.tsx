@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect } from 'react'
 import type { AttemptReview } from '../../../runs/judging/reviewAttempt.ts'
+import { useProjectedChart } from '../../display/statechart/projectedChart.ts'
 import type { PartInPlan } from '../../learn/course/navigation.ts'
 import { useText } from '../../ui/i18n/messages.ts'
 import { reconnectSpeaker } from '../speaker/openSpeaker.ts'
@@ -41,13 +42,14 @@ export function ProjectedPart({
   const text = useText()
   const isLast = index === plan.parts.length - 1
   const isWork = asksForWork(part, brief)
+  const hasChart = useProjectedChart((chart) => chart !== null)
   const link = <ProjectedLink hash={shortPartLink(part)} />
   useEffect(reconnectSpeaker, [])
   return (
     <ProjectorFrame
       title={text(plan.title)}
-      headline={<PartHeading {...position} isLast={isLast} />}
-      subhead={!isWork && <div className={css.partCaption}>{caption}</div>}
+      headline={hasChart ? caption : <PartHeading {...position} isLast={isLast} />}
+      subhead={!isWork && !hasChart && <div className={css.partCaption}>{caption}</div>}
       aside={isWork && <TaskColumn brief={brief} review={review} card={card} link={isShort(brief) && link} />}
       isAsideNarrow={part.kind === 'practice'}
       link={isWork && !isShort(brief) && link}

@@ -6,6 +6,7 @@ import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Caption } from '../../display/narration/Caption.tsx'
+import { useProjectedChart } from '../../display/statechart/projectedChart.ts'
 import { StatusWatch } from '../../lab/status/StatusWatch.tsx'
 import { LazyWhyPanel } from '../../lab/why/LazyWhyPanel.tsx'
 import { useRunPosition } from '../../learn/course/navigation.ts'
@@ -49,12 +50,13 @@ function RunSlide({ pattern, run, attempt }: SlideProps & { readonly attempt?: A
   const topology = useSession((session) => session.topology)
   const whatIf = useWhatIf()
   const hasTwoRuns = useSession(({ comparison }) => Boolean(whatIf ? comparison : comparison?.pair))
+  const hasChart = useProjectedChart((chart) => chart !== null)
   const isExplaining = useSession(({ why }) => why !== null)
   const position = useRunPosition(whatIf ? null : run)
   const review = attempt?.isRevealed ? attempt.review : null
   const brief = usePartBrief(position?.part, run)
   const hasTask = position ? asksForWork(position.part, brief) : attempt !== undefined
-  const place = hasTask ? 'task' : hasTwoRuns ? 'below' : 'beside'
+  const place = hasTask ? 'task' : hasTwoRuns || hasChart ? 'below' : 'beside'
   const hasOwnNotices = !hasTask && !isExplaining
   const card = <ProjectedStatus pattern={pattern} run={run} place={place} />
   const drawing = (

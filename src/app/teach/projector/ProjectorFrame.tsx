@@ -1,12 +1,14 @@
-// The layout of every projected slide: a headline, a drawing, an optional question or task, and a footer. The buttons
-// and the tools only appear when the pointer moves.
+// The layout of every projected slide: a headline, a drawing, an optional question or task, and a footer. An open
+// statechart stands beside them all. The buttons and the tools only appear when the pointer moves.
 
-import type { ReactNode } from 'react'
+import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
+import { dropChart, useProjectedChart } from '../../display/statechart/projectedChart.ts'
 import { useFollowedPart } from '../../learn/course/followedPart.ts'
 import { startWhatIf, useWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
+import { lazyPanel } from '../../ui/lazy/lazyComponent.tsx'
 import { Notices } from '../../ui/notices/Notices.tsx'
 import { openSpeaker } from '../speaker/openSpeaker.ts'
 import { ClickerKeys } from './ClickerKeys.tsx'
@@ -16,6 +18,10 @@ import { closeProjector, useCloseOnFullscreenExit } from './projectorMode.ts'
 import { SlideFooter } from './SlideFooter.tsx'
 import { usePointerMoved } from './usePointerMoved.ts'
 import { useSlideState } from './useSlideState.ts'
+
+const ProjectedChart = lazyPanel(async () => (await import('./ProjectedChart.tsx')).ProjectedChart, dropChart, {
+  preload: false,
+})
 
 interface Props {
   /** The slide's name for screen readers. */
@@ -69,11 +75,15 @@ export function ProjectorFrame(props: Props) {
   // The video recorder reads these two from the markup.
   const state = useSlideState()
   const planPart = useFollowedPart(({ index }) => index)
+  const chart = useProjectedChart()
+  const [chartWidth, setChartWidth] = useState<number>()
   useCloseOnFullscreenExit()
   return (
     <div
       className={css.projector}
       data-pointer-active={isPointerActive}
+      style={{ '--chart-width': chartWidth ? `${chartWidth}px` : '50vw' } as CSSProperties}
+      data-chart={chart !== null}
       data-wide={isWide}
       data-story={isStory}
       data-slide-state={state}
@@ -86,7 +96,7 @@ export function ProjectorFrame(props: Props) {
       <main id="stage" className={css.main}>
         {subhead}
         <div className={css.drawing}>{children}</div>
-        {link}
+        {!chart && link}
         {!hasOwnNotices && (
           <div className={css.notices}>
             <Notices />
@@ -98,8 +108,17 @@ export function ProjectorFrame(props: Props) {
           {aside}
         </section>
       )}
+      {chart && (
+        <div className={css.chart}>
+          <ProjectedChart
+            key={`${chart.spec.id} ${chart.spec.role} ${chart.instance}`}
+            chart={chart}
+            onWidth={setChartWidth}
+          />
+        </div>
+      )}
       <SlideFooter marks={marks}>{footnote || null}</SlideFooter>
-      {(hasSlides || whatIf) && <ClickerKeys />}
+      {(hasSlides || whatIf || chart) && <ClickerKeys />}
       {/* A click leaves the focus where it is, because a focused button would keep the bar on the slide. */}
       <nav className={css.controls} aria-label={m.projector.controls} onMouseDown={(event) => event.preventDefault()}>
         {isStory && (

@@ -1,5 +1,6 @@
 // A slide's boxes have a fixed size, so that the drawing never moves. What does not fit in one is made smaller.
-import { type ReactNode, useCallback, useRef } from 'react'
+import { type ReactNode, useCallback, useLayoutEffect, useRef } from 'react'
+import { useSize } from '../../../view/useSize.ts'
 import { useRefit } from '../../ui/browser/useRefit.ts'
 import css from './Slides.module.css'
 
@@ -16,8 +17,13 @@ interface Props {
 
 export function ShrinkToFit({ className = '', onlyWith = '*', children }: Props) {
   const boxRef = useRef<HTMLDivElement>(null)
-  const fit = useCallback((box: HTMLElement) => box.querySelector(onlyWith) && shrink(box), [onlyWith])
-  useRefit(boxRef, fit)
+  const refit = useCallback((box: HTMLElement) => box.querySelector(onlyWith) && shrink(box), [onlyWith])
+  useRefit(boxRef, refit)
+  // A statechart narrows the slide's boxes, in a window that keeps its size.
+  const { width } = useSize(boxRef)
+  useLayoutEffect(() => {
+    if (boxRef.current && width > 0) refit(boxRef.current)
+  }, [refit, width])
   return (
     <div ref={boxRef} className={`${css.fitted} ${className}`}>
       <div>{children}</div>

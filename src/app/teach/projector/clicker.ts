@@ -1,5 +1,5 @@
 // What a presentation remote does in projector mode: it moves through a story, and then through the course plan. From a
-// “what if?”, it returns to the story.
+// “what if?”, it returns to the story. While a statechart is open, it steps through its transitions instead.
 
 import { findChallenge } from '../../../pattern-api/challenge.ts'
 import { loadPattern } from '../../../patterns/loadPattern.ts'
@@ -9,6 +9,7 @@ import type { Plan, PlanPart } from '../../../runs/plans/plan.ts'
 import { loadStoryPattern } from '../../../runs/walkthroughs/loadStoryPattern.ts'
 import { usePreferences } from '../../../session/persistence/preferences.ts'
 import { useSession } from '../../../session/store.ts'
+import { useProjectedChart } from '../../display/statechart/projectedChart.ts'
 import { findPlan, followPart } from '../../learn/course/followedPart.ts'
 import { builtInSceneOf } from '../../learn/course/formerTasks.ts'
 import { currentPlanPosition, type PlanPosition, planIdFromHash, planLink } from '../../learn/course/navigation.ts'
@@ -29,8 +30,18 @@ export function slidePosition(): PlanPosition | null {
   return plan ? { plan, index: -1 } : currentPlanPosition()
 }
 
-export const goToNextSlide = (): void => press(moveForward)
-export const goToPreviousSlide = (): void => press(moveBack)
+let stepChart: ((direction: 1 | -1) => void) | null = null
+
+/** Gives the remote to a statechart, until the returned function is called. */
+export function lendClicker(step: (direction: 1 | -1) => void): () => void {
+  stepChart = step
+  return () => {
+    stepChart = null
+  }
+}
+
+export const goToNextSlide = (): void => (useProjectedChart.getState() ? stepChart?.(1) : press(moveForward))
+export const goToPreviousSlide = (): void => (useProjectedChart.getState() ? stepChart?.(-1) : press(moveBack))
 
 /** A press that comes while a slide is loading waits for it, so that each one counts. */
 const waitingPresses: (() => void)[] = []

@@ -2,6 +2,7 @@
 
 import { useEffect } from 'react'
 import { useSession } from '../../../session/store.ts'
+import { dropChart } from '../../display/statechart/projectedChart.ts'
 import { setProjected } from '../../ui/state/screenMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { isSpeakerOpen } from '../speaker/speakerWindow.ts'
@@ -33,6 +34,7 @@ export function closeProjector(): void {
   // A “what if?” goes on in the lab, which keeps the way back to its story.
   if (run && opening.whatIf)
     useUiStore.setState({ suspendedWalkthrough: { pattern: run.pattern, step: opening.whatIf.stepRef } })
+  dropChart()
   setProjected(false)
   keyboard()?.unlock()
   if (document.fullscreenElement) void document.exitFullscreen()

@@ -28,7 +28,6 @@ export type DialogName =
   | 'progress'
   | 'request'
   | 'search'
-  | 'statechart'
   | 'waterfall'
 /** The `exercise` tab only exists while an exercise is open. */
 export type LeftTab = 'stories' | 'lab' | 'challenges' | 'exercise'

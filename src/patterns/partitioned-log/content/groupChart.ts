@@ -9,6 +9,8 @@ export const groupInstances: Instances = {
   machine: groupMachine,
   standsAlone: true,
   opensFrom: ['consumer'],
+  // The topology gives each group a line of its own.
+  instanceOf: ({ line }) => line,
   name: (id) => GROUP_NAMES[id as keyof typeof GROUP_NAMES],
   states: {
     Empty: { title: { en: 'empty, or forming', fr: 'vide, ou en formation' }, tone: 'neutral' },

@@ -7,6 +7,7 @@ import type { Glyph } from '../../../pattern-api/drawing.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import type { FrameSource } from '../../frame.ts'
 import { pad, translate } from '../../geometry/boxes.ts'
+import { ChartMark } from '../../statechart/ChartMark.tsx'
 import { GAP, outerNameBoxOf } from '../layout/footprint.ts'
 import type { PlacedNode } from '../layout/geometry.ts'
 import { NAME_LINE_HEIGHT } from '../layout/sizeNodes.ts'
@@ -24,13 +25,16 @@ export interface StageNodeProps {
   readonly marked: boolean
   /** Whether the node is part of the evidence for a violation, or the subject of a walkthrough step. */
   readonly highlighted: boolean
+  /** Whether its statechart is beside the stage. */
+  readonly charted?: boolean | undefined
   readonly tabbable: boolean
 }
 
 /** Minimum width and height of a node's clickable area, in px. */
 const MIN_TOUCH_SIZE = 40
 
-export function StageNode({ node, glyph, frames, lang, selected, marked, highlighted, tabbable }: StageNodeProps) {
+export function StageNode(props: StageNodeProps) {
+  const { node, glyph, frames, lang, selected, marked, highlighted, charted, tabbable } = props
   const { id, x, y, halfWidth, halfHeight, cornerRadius } = node
   // The node's outline, enlarged by `outset` px on every side (or shrunk, if it is negative).
   const outsetRect = (outset: number) => ({
@@ -75,6 +79,7 @@ export function StageNode({ node, glyph, frames, lang, selected, marked, highlig
         </rect>
       )}
       <g className={styles.marks} data-marks="true" />
+      {charted && <ChartMark {...outsetRect(9 * ringScale)} />}
       <Name node={node} />
       {marked && (
         <g>

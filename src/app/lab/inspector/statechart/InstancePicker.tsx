@@ -1,4 +1,5 @@
-// Lets the user pick the instance that a chart shows, among the unfinished ones and the last to finish.
+// Lets the user pick the instance that a chart shows, among the unfinished ones and the last to finish, or
+// leave that choice to the chart.
 import { useId, useState } from 'react'
 import type { InstanceId } from '../../../../sim/trace.ts'
 import { useFrame } from '../../../display/playback/useFrame.ts'
@@ -21,12 +22,13 @@ const FINISHED_MAX = 10
 interface Props {
   readonly index: InstanceIndex
   readonly shown: InstanceId
+  readonly isPicked: boolean
   readonly nameOf: (instance: InstanceId) => string
   readonly describeState: (change: InstanceChange | undefined) => string
-  onPick(instance: InstanceId): void
+  onPick(instance: InstanceId | undefined): void
 }
 
-export function InstancePicker({ index, shown, nameOf, describeState, onPick }: Props) {
+export function InstancePicker({ index, shown, isPicked, nameOf, describeState, onPick }: Props) {
   const details = useTexts(detailTexts)
   const id = useId()
   const frame = useFrame()
@@ -34,7 +36,6 @@ export function InstancePicker({ index, shown, nameOf, describeState, onPick }: 
   const [openedAt, setOpenedAt] = useState<number>()
   const t = frame.playing ? (openedAt ?? frame.t) : frame.t
   const offered = listOffered(index, t, shown)
-  if (offered.length < 2) return null
   const choices = offered.map((instance) => ({
     value: String(instance),
     title: `${nameOf(instance)} (${describeState(changeAt(index.changes.get(instance), t))})`,
@@ -48,10 +49,10 @@ export function InstancePicker({ index, shown, nameOf, describeState, onPick }: 
       </label>
       <Select
         id={id}
-        value={String(shown)}
+        value={isPicked ? String(shown) : ''}
         shownTitle={nameOf(shown)}
-        choices={choices}
-        onChange={(value) => onPick(offered.find((instance) => String(instance) === value) ?? shown)}
+        choices={[{ value: '', title: details.followAutomatically }, ...choices]}
+        onChange={(value) => onPick(offered.find((instance) => String(instance) === value))}
       />
     </div>
   )

@@ -20,7 +20,9 @@ interface Props extends Pick<InspectorProps, 'pattern'> {
   readonly spec: NodeSpec
   readonly role: Role
   readonly change: InstanceChange
-  /** The arrows that it took. */
+  /** The moves that led to it within its instant. */
+  readonly earlier: readonly InstanceChange[]
+  /** The arrows that they all took. */
   readonly arrows: readonly Arrow[]
   /** False if the node's caption at that instant may be about something else. */
   readonly hasCaption: boolean
@@ -29,13 +31,14 @@ interface Props extends Pick<InspectorProps, 'pattern'> {
 }
 
 export function InstanceTransition(props: Props) {
-  const { pattern, spec, role, change, arrows, labeller, titleOf } = props
+  const { pattern, spec, role, change, earlier, arrows, labeller, titleOf } = props
   const details = useTexts(detailTexts)
   const wording = useWording()
   const { t, kind, previous, state } = change
   const cause = eventAt(recording().events, change.cause)
   const target = state === null ? details.noState[kind === 'forgotten' ? 'forgotten' : 'crashed'] : titleOf(state)
   const stays = previous === state && arrows.every(({ transitions }) => transitions.every(({ reenters }) => !reenters))
+  const sources = [...earlier.map((move) => move.previous), stays ? null : previous].filter((source) => source !== null)
   const trigger = isOwnCause(props, cause)
     ? describeTrigger(cause, actionsOf(spec, role), pattern.messages, wording)
     : ''
@@ -44,7 +47,7 @@ export function InstanceTransition(props: Props) {
       captionOf={props.hasCaption ? spec.id : undefined}
       t={t}
       cause={cause}
-      change={previous === null || stays ? target : details.change(titleOf(previous), target)}
+      change={sources.map(titleOf).reduceRight((rest, source) => details.change(source, rest), target)}
       words={arrows.map(labeller.words)}
       explanation={kind === 'recovered' ? details.recovered : trigger}
     />

@@ -1,4 +1,4 @@
-// Tells the last transition of a node's own statechart. The projector leaves out the code: the names of timers and guards.
+// Tells the last transition of a node's own statechart. The projector leaves out the code: its timers and guards.
 
 import type { Role } from '../../../../pattern-api/role.ts'
 import type { ChartTransition, Statechart } from '../../../../sim/machine/statechart.ts'
@@ -39,7 +39,7 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
   const change = stateChange.previous === null ? target : details.change(stateTitle(stateChange.previous), target)
   const explanation = [
     cause?.type === 'timer.fired' && !showsCode
-      ? details.afterTimer
+      ? ''
       : describeTrigger(cause, actionsOf(spec, role), pattern.messages, wording),
     ...(showsCode ? describeGuards(last, chart, labeller, details) : []),
   ]

@@ -2,7 +2,7 @@ import { useTexts } from '../../../ui/i18n/messages.ts'
 import { type DetailTexts, detailTexts } from '../detailTexts.ts'
 import css from './Statechart.module.css'
 
-export type NoStateReason = keyof DetailTexts['notes']
+type NoStateReason = keyof DetailTexts['notes']
 
 /** Says why no state is lit. */
 export function NoStateNote({ reason }: { readonly reason: NoStateReason }) {

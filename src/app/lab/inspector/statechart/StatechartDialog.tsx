@@ -1,8 +1,6 @@
 // An enlarged statechart, which fills the window and can be played.
-import type { ReactNode } from 'react'
 import { usePlayback } from '../../../../session/playback/playback.ts'
 import { Dialog } from '../../../ui/dialog/Dialog.tsx'
-import { useScreenHas } from '../../../ui/state/screenMode.ts'
 import { ChartPlayer } from './ChartPlayer.tsx'
 import type { LiveChart } from './liveChart.ts'
 import { NoStateNote } from './NoStateNote.tsx'
@@ -13,29 +11,23 @@ import { ZoomableChart, type ZoomableChartProps } from './ZoomableChart.tsx'
 interface Props {
   readonly live: LiveChart
   readonly chartProps: ZoomableChartProps
-  /** Switches to the node's other chart. */
-  readonly switcher?: ReactNode
   onClose(): void
 }
 
-export function StatechartDialog({ live, chartProps, switcher, onClose }: Props) {
+export function StatechartDialog({ live, chartProps, onClose }: Props) {
   const playing = usePlayback((playback) => playback.playing)
-  const isProjected = useScreenHas('slides')
   return (
     <Dialog title={live.name} width="window" onClose={onClose}>
-      <div className={css.layout} data-projected={isProjected}>
+      <div className={css.layout}>
         <ChartPlayer steps={live.steps} />
         <ZoomableChart {...chartProps}>{live.isCrashed && <NoStateNote reason="crashed" />}</ZoomableChart>
         <div className={css.side}>
-          <div className={css.choices}>
-            {switcher}
-            {live.picker}
-          </div>
+          {live.picker}
           {/* A screen reader announces the last transition after a step, but not during playback. */}
           <div className={css.lastTransition} aria-live={playing ? 'off' : 'polite'} aria-atomic>
             {live.caption}
           </div>
-          {!isProjected && <TransitionDetails live={live} selected={chartProps.selected} />}
+          <TransitionDetails live={live} selected={chartProps.selected} />
         </div>
       </div>
     </Dialog>

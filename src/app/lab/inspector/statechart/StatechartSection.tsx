@@ -4,8 +4,8 @@ import type { AnyStateMachine } from 'xstate'
 import type { Role } from '../../../../pattern-api/role.ts'
 import { activeStates } from '../../../../sim/machine/inferTransitions.ts'
 import type { NodeSpec } from '../../../../sim/model.ts'
-import type { NodeSnapshot } from '../../../../sim/replay/nodeSnapshot.ts'
 import { useWording } from '../../../display/narration/useWording.ts'
+import { useFrame } from '../../../display/playback/useFrame.ts'
 import { useText, useTexts } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'
 import { indexStateChanges, lastStateChange } from '../indexes/stateChanges.ts'
@@ -22,25 +22,22 @@ interface Props extends Pick<InspectorProps, 'pattern' | 'run'> {
   readonly spec: NodeSpec
   readonly role: Role
   readonly machine: AnyStateMachine
-  readonly node: NodeSnapshot
-  /** The number of trace events up to the playhead. */
-  readonly eventCount: number
-  /** The playhead (µs). */
-  readonly t: number
   readonly children: (live: LiveChart) => ReactNode
 }
 
-export function StatechartSection({ pattern, run, spec, role, machine, node, eventCount, t, children }: Props) {
+export function StatechartSection({ pattern, run, spec, role, machine, children }: Props) {
   const details = useTexts(detailTexts)
   const text = useText()
   const { sentenceNameOf } = useWording()
+  const { t, snapshot } = useFrame()
+  const node = snapshot.nodes[spec.id]
   const drawing = useChartOfRun(machine, role, { pattern, run })
   const { chart, wholeChart, labeller } = drawing
   const index = useTraceIndex(useMemo(() => indexStateChanges(spec.id, wholeChart), [spec.id, wholeChart]))
   const steps = useSteps(index.changes.map((change) => change.t))
   const stepped = index.changes[steps.index]
-  const last = useLastTransition(chart, stepped ?? lastStateChange(index, eventCount))
-  const state = stepped ? (stepped.state ?? '') : node.state
+  const last = useLastTransition(chart, stepped ?? lastStateChange(index, snapshot.index))
+  const state = stepped ? (stepped.state ?? '') : (node?.state ?? '')
   const active = useMemo(() => activeStates(chart, state), [chart, state])
   const coverage = useCoverage(pattern.card.id, spec.role, wholeChart, t)
   return children({
@@ -52,7 +49,7 @@ export function StatechartSection({ pattern, run, spec, role, machine, node, eve
     taken: last.taken,
     coverage,
     steps,
-    isCrashed: stepped ? stepped.state === null : node.status === 'crashed',
+    isCrashed: stepped ? stepped.state === null : node?.status === 'crashed',
     caption: <LastTransition pattern={pattern} spec={spec} role={role} chart={chart} labeller={labeller} last={last} />,
   })
 }

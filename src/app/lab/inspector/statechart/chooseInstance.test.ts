@@ -54,10 +54,8 @@ test('stays at a pause and at its last transition, and chooses again after seeki
   expect(follow(ending, paused(15), paused(50), paused(105), paused(25))).toBe('aada')
 })
 
-test('follows a new request of the user’s, unless an instance has been picked', () => {
+test('follows a new request of the user’s', () => {
   expect(follow(ending, playing(15), playing(41, 'c'))).toBe('ac')
-  const picked = { shown: 'b', isPicked: true, isSpent: true } as const
-  expect(follow(ending, playing(25), picked, playing(41, 'c'), paused(105), paused(0))).toBe('abbbb')
 })
 
 test('instances that never end open on the last to change state, and stay', () => {

@@ -1,4 +1,4 @@
-// Decides which instance a chart shows. It stays on one, so that a class can follow it.
+// Decides which instance a chart shows, unless the user has picked one. It stays on one, so that a class can follow it.
 import type { InstanceId } from '../../../../sim/trace.ts'
 import { changeAt, type InstanceIndex, lastMove, listFinished, listUnfinished } from '../indexes/instances.ts'
 
@@ -12,7 +12,6 @@ export interface Moment {
 
 export interface Choice extends Moment {
   readonly shown: InstanceId | undefined
-  readonly isPicked?: true
   /** Set once the instance's end has been on screen for long enough. */
   readonly isSpent?: boolean
 }
@@ -26,7 +25,6 @@ export interface Candidates {
 /** Returns the choice at a new moment. Without an earlier one, the chart is opening. */
 export function chooseInstance(candidates: Candidates, now: Moment, before?: Choice): Choice {
   const { t, playing, own } = now
-  if (before?.isPicked) return { ...before, ...now }
   const open = () => ({ ...now, shown: own ?? findTopical(candidates, t) })
   if (before?.shown === undefined || (own !== undefined && own !== before.own)) return open()
   const last = changeAt(candidates.index.changes.get(before.shown), t)

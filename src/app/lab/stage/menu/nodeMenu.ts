@@ -5,7 +5,6 @@ import { openSide } from '../../../../session/side.ts'
 import type { Intervention } from '../../../../sim/intervention.ts'
 import { type Faults, faultsAt } from '../../../../sim/interventions/activeFaults.ts'
 import { isZone } from '../../../../sim/interventions/hosts.ts'
-import { hasStatechart } from '../../../../sim/machine/statechart.ts'
 import { availableActions, offeredOperations, worksWhileCrashed } from '../../../../sim/operatorActions.ts'
 import { isAlive } from '../../../../sim/replay/nodeSnapshot.ts'
 import { interventionTimeOf } from '../../../../view/frame.ts'
@@ -14,8 +13,10 @@ import { actionTexts } from '../../../../view/input/tools/actionTexts.ts'
 import { applyTool, createKillAction } from '../../../../view/input/tools/tools.ts'
 import type { Tool } from '../../../../view/input/tools/toolset.ts'
 import type { TopologyPart } from '../../../../view/selection.ts'
+import { findRelatedCharts, hasChart } from '../../../display/statechart/offeredCharts.ts'
+import { openChart } from '../../../display/statechart/projectedChart.ts'
 import { screenHas } from '../../../ui/state/screenMode.ts'
-import { openDialog, useUiStore } from '../../../ui/state/uiStore.ts'
+import { useUiStore } from '../../../ui/state/uiStore.ts'
 import { addAtPlayhead, interventionTime } from '../../faults/activeFaults.ts'
 import { findRestriction } from '../../faults/restrictions.ts'
 import { currentToolContext } from '../../faults/toolsetOf.ts'
@@ -77,21 +78,19 @@ export function nodeGroups(id: string, menuContext: MenuContext): ItemGroups {
 }
 
 /** Returns the items that open statecharts from a node on the projector, which has no inspector. Its own comes first. */
-export function chartItems(id: string, { m, pattern, topology, wording, side, inspect }: MenuContext): StageItem[] {
+export function chartItems(id: string, { m, pattern, topology, wording, side }: MenuContext): StageItem[] {
   const own = topology.nodes.find((node) => node.id === id)
   const role = own && pattern.roles[own.role]
   // A chart follows only the open run.
   if (!screenHas('slides') || side !== openSide || !role) return []
-  const others = topology.nodes.filter((node) => pattern.roles[node.role]?.instances?.opensFrom?.includes(own.role))
+  const ownCharts = hasChart(role) ? [{ spec: own, marked: [id] }] : []
   const { statechart, statechartOf } = stageActionTexts(m)
-  return [...(hasStatechart(role.machine) ? [own] : []), ...others].map((node) => ({
+  return [...ownCharts, ...findRelatedCharts(own, pattern, topology)].map((chart) => ({
     icon: 'branch',
-    title: node === own ? statechart : statechartOf(wording.sentenceNameOf(node.id)),
-    ariaLabel: statechartOf(wording.sentenceNameOf(node.id)),
-    onSelect: () => {
-      inspect({ kind: 'node', id: node.id })
-      openDialog('statechart')
-    },
+    title: chart.spec === own ? statechart : statechartOf(wording.sentenceNameOf(chart.spec.id)),
+    ariaLabel: statechartOf(wording.sentenceNameOf(chart.spec.id)),
+    // The menu first resumes playback, as it closes.
+    onSelect: () => queueMicrotask(() => openChart(chart)),
   }))
 }
 

@@ -9,6 +9,7 @@ import { displayedNode } from '../../../../view/patternStyles.ts'
 import { isSameSelection, type TopologyPart } from '../../../../view/selection.ts'
 import type { DescriptionContext } from '../../../../view/stage/describeStage.ts'
 import { describeLink, describeNode } from '../../../../view/stage/nodes/labelTexts.ts'
+import { ChartMark } from '../../../../view/statechart/ChartMark.tsx'
 import css from '../../../display/picture/PictureLayer.module.css'
 import {
   createMessageLayer,
@@ -34,7 +35,7 @@ export function PictureLayer({ name, drawn, controls, context }: Props) {
   const { frame, width, height } = drawn
   const { topology, patternStyles, texts, lang, nameOf } = context
   const { snapshot, faults } = frame
-  const { selection, markedNodes, tool } = controls
+  const { selection, markedNodes, chartedNodes, tool } = controls
   const marks = usePictureMarks(drawn.marks)
   const targets = useMemo(() => findTargets(marks, topology), [marks, topology])
   const root = useRef<HTMLDivElement>(null)
@@ -93,6 +94,7 @@ export function PictureLayer({ name, drawn, controls, context }: Props) {
                 {...buttonProps({ kind: 'node', id })}
               >
                 <rect className={css.outline} {...outlineOf(box, 4)} />
+                {chartedNodes?.includes(id) && <ChartMark {...outlineOf(box, 1)} />}
                 {box.labels?.map((label) => (
                   <rect key={`${label.x} ${label.y}`} className={css.label} {...outlineOf(label, 2)} />
                 ))}
