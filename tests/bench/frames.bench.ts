@@ -18,11 +18,21 @@ const LIGHT_LOAD_QUERY = '&nodes=5&everyMs=200&until=5s&at=2s'
 
 const PARTITIONED_LOG_RUN =
   '#/partitioned-log?partitions=12&consumers=12&producers=3&keys=100&requestRate=500&processingTime=5&until=20s&at=5s'
+const RAFT_RUN = '#/consensus?nodes=7&requestRate=20&until=20s&at=2s'
 const QUORUM_STORE_RUN = '#/quorum-store?replicas=50&keys=12&requestRate=40&until=20s&at=5s'
 /** Playback starts at 3 s, so that it covers the five gossip rounds in which most peers are reached. */
 const PEER_TO_PEER_RUN = '#/peer-to-peer?nodes=200&until=20s&at=3s'
 
-const scenarios = {
+/** Projected, with the statechart of a node beside the picture. */
+const CHART_SCENARIOS = {
+  'projector: a busy queue and a message’s chart': {
+    url: '#/message-queue?consumers=10&requestRate=50&serviceTime=150&until=20s&at=2s',
+    node: 'queue',
+  },
+  'projector: Raft, 7 servers, and a server’s chart': { url: RAFT_RUN, node: 's1' },
+}
+
+const labScenarios = {
   'baseline: clearing a canvas': null,
   '5 nodes, 50 messages': `#/crowd?variant=plain${LIGHT_LOAD_QUERY}`,
   '50 nodes, 1,000 messages': `?embed#/crowd?variant=plain${HEAVY_LOAD_QUERY}`,
@@ -35,7 +45,7 @@ const scenarios = {
   'partitioned log, opening situation': '#/partitioned-log?situation=group-falls-behind&at=1s',
   'load balancing, 8 servers, 150 requests per second': '#/load-balancing?servers=8&requestRate=150&until=20s&at=2s',
   'circuit breaker, 80 requests per second': '#/circuit-breaker?requestRate=80&do=fail+60%25+at+service+from+4s&at=2s',
-  'Raft, 7 servers, 20 requests per second': '#/consensus?nodes=7&requestRate=20&until=20s&at=2s',
+  'Raft, 7 servers, 20 requests per second': RAFT_RUN,
   'partitioned log, 500 records per second, 24 consumers': PARTITIONED_LOG_RUN,
   '… log, stage only': `?embed${PARTITIONED_LOG_RUN}`,
   'quorum store, 50 replicas': QUORUM_STORE_RUN,
@@ -43,6 +53,11 @@ const scenarios = {
   'peer-to-peer, 200 nodes': PEER_TO_PEER_RUN,
   'design with five tiers, 500 requests per second': await linkToExample('five-tier'),
 }
+
+const scenarios: readonly { readonly scenario: string; readonly url: string | null; readonly node?: string }[] = [
+  ...Object.entries(labScenarios).map(([scenario, url]) => ({ scenario, url })),
+  ...Object.entries(CHART_SCENARIOS).map(([scenario, chart]) => ({ scenario, ...chart })),
+]
 
 async function linkToExample(name: string): Promise<string> {
   const file = join(import.meta.dirname, `../../examples/designs/${name}.json`)
@@ -60,7 +75,7 @@ export async function measure(): Promise<BenchResult> {
   const browser = await chromium.launch({ args: chromiumArgs, ...(executablePath && { executablePath }) })
   const table: object[] = []
   let baselineMs = 0
-  for (const [scenario, url] of Object.entries(scenarios)) {
+  for (const { scenario, url, node } of scenarios) {
     // Bypass the page's content security policy, which would block `waitForFunction`.
     const page = await browser.newPage({
       viewport: { width: 1280, height: 720 },
@@ -69,6 +84,7 @@ export async function measure(): Promise<BenchResult> {
     })
     if (url === null) await page.setContent(BASELINE_HTML)
     else await play(page, `${server.resolvedUrls?.local[0]}${url}`)
+    if (node) await projectChart(page, node)
     const frameTimes = await measureFrameTimes(browser, page)
     await page.close()
     const median = quantile(frameTimes, 0.5)
@@ -122,4 +138,12 @@ async function play(page: Page, url: string): Promise<void> {
   }
   await playback.getByRole('button', { name: 'Play', exact: true }).click()
   await playback.getByRole('button', { name: 'Pause', exact: true }).waitFor()
+}
+
+/** Projects the run, which goes on playing, and opens the statechart of a node. */
+async function projectChart(page: Page, node: string): Promise<void> {
+  await page.keyboard.press('Shift+P')
+  await page.locator(`[data-slide-state] [data-node="${node}"]`).press('Enter')
+  await page.getByRole('menuitem', { name: /^Statechart of / }).press('Enter')
+  await page.locator('[data-slide-state=playing] [data-box]').first().waitFor()
 }

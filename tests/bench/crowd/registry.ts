@@ -6,6 +6,7 @@ export const registry: readonly RegistryEntry[] = [
   { id: 'circuit-breaker', load: () => import('../../../src/patterns/circuit-breaker/pattern.ts') },
   { id: 'consensus', load: () => import('../../../src/patterns/consensus/pattern.ts') },
   { id: 'load-balancing', load: () => import('../../../src/patterns/load-balancing/pattern.ts') },
+  { id: 'message-queue', load: () => import('../../../src/patterns/message-queue/pattern.ts') },
   { id: 'partitioned-log', load: () => import('../../../src/patterns/partitioned-log/pattern.ts') },
   { id: 'peer-to-peer', load: () => import('../../../src/patterns/peer-to-peer/pattern.ts') },
   { id: 'quorum-store', load: () => import('../../../src/patterns/quorum-store/pattern.ts') },
