@@ -43,6 +43,8 @@ export default defineConfig({
       '--single-threaded-gc',
       '--min-semi-space-size=32',
       '--max-semi-space-size=32',
+      // Each full collection goes through every pattern's modules, and a heap that starts small needs many.
+      '--initial-old-space-size=1024',
     ],
     tags: [
       {

@@ -67,7 +67,7 @@ const pairs = {
 
 /** The stages of each group run at the same time, because none of them keeps every core busy. */
 const SIDE_BY_SIDE = [
-  ['lint', 'types', 'unused'],
+  ['lint', 'types', 'unused', 'boundaries'],
   ['package', 'engines'],
 ]
 
