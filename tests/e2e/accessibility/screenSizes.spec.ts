@@ -41,7 +41,7 @@ test.describe('on desktop screens, in French', () => {
     })
   }
 
-  test('the button that returns to a story leaves room for the pattern’s title', async ({ page }) => {
+  test('the button that returns to a story leaves room for the pattern’s title @exhaustive', async ({ page }) => {
     const { labels } = labOf(page, 'fr')
     await page.goto('./#/consensus?story=how-raft-works&step=candidate')
     await page.getByRole('button', { name: labels.walkthrough.takeControl }).click()

@@ -32,7 +32,7 @@ async function stepTo(page: Page, text: RegExp): Promise<void> {
 
 test.beforeEach(({ context }) => emulateTranslation(context))
 
-test('the start page, its search and a change of language', async ({ page }) => {
+test('the start page, its search and a change of language @exhaustive', async ({ page }) => {
   await page.goto('./#/')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^[^a-z]+$/)
   await page.keyboard.press('Control+k')
@@ -56,7 +56,7 @@ test('a lesson, a definition and the next lesson', async ({ page }) => {
   await expect(page.getByRole('article').locator('code font')).toHaveCount(0)
 })
 
-test('a story, with its questions', async ({ page }) => {
+test('a story, with its questions @exhaustive', async ({ page }) => {
   await page.goto('./#/leader-follower?story=saved-but-not-everywhere')
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
   await stepTo(page, /SEMI-SYNCHRONOUS/)
@@ -87,7 +87,7 @@ test.describe(() => {
   })
 })
 
-test('a quiz', async ({ page }) => {
+test('a quiz @exhaustive', async ({ page }) => {
   await openPlan(page)
   await page.getByRole('dialog').getByRole('link', { name: 'Test yourself' }).click()
   for (const number of [1, 2]) {
@@ -101,7 +101,7 @@ test('a quiz', async ({ page }) => {
   await expect(page.getByRole('heading', { name: 'Question 3 of' })).toBeVisible()
 })
 
-test('a practice question', async ({ page }) => {
+test('a practice question @exhaustive', async ({ page }) => {
   await page.goto('./#/practice/consensus/vote/new-term')
   await page.getByRole('radio', { name: 'No' }).check()
   const field = page.getByRole('textbox', { name: /^Term of/i })
@@ -127,7 +127,7 @@ test('a projected class', async ({ page }) => {
   await stepTo(page, /PART 2 OF 2/)
 })
 
-test('the designer’s three tabs', async ({ page }) => {
+test('the designer’s three tabs @exhaustive', async ({ page }) => {
   const showTab = (name: string) => page.getByRole('tab', { name }).click()
   const design = {
     faultlineDesign: 1,

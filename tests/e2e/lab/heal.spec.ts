@@ -1,5 +1,7 @@
 // CAP's opening asks the user to heal the network, so whatever shows the partition offers that first.
+
 import type { Locator, Page } from '@playwright/test'
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 
@@ -36,7 +38,7 @@ test('a severed link offers Heal first, in its menu and in the inspector', async
   await expectToHeal(inspector.getByRole('region', { name: labels.inspector.actions }).getByRole('button').first())
 })
 
-for (const view of ['overview', 'topology'] as const)
+for (const view of sample(['overview', 'topology'] as const))
   test(`a click on the tear offers it in the ${view}`, async ({ page }) => {
     const lab = await openAtPause(page)
     await lab.showView(view)
@@ -48,7 +50,7 @@ for (const view of ['overview', 'topology'] as const)
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a tap on the tear offers it', async ({ page }) => {
+  test('a tap on the tear offers it @exhaustive', async ({ page }) => {
     const { links, firstItem } = await openAtPause(page)
     await page.touchscreen.tap(...(await pointOnTear(links.first(), 28)))
     await expectToHeal(firstItem)

@@ -21,7 +21,7 @@ test.describe('at 720 px of height, in French', () => {
     await expect(lab.panel.getByRole('listitem').filter({ hasText: 'n2' })).toBeInViewport({ ratio: 0.99 })
   })
 
-  test('a long list of actions shows whole rows, and leaves the safeguards in view', async ({ page }) => {
+  test('a long list of actions shows whole rows, and leaves the safeguards in view @exhaustive', async ({ page }) => {
     const lab = labOf(page, 'fr')
     const rows = lab.changes.getByRole('listitem')
     await page.goto('./#/circuit-breaker?situation=your-turn&at=1s')

@@ -60,7 +60,7 @@ test('the track gives an instant’s status and requests, to the pointer and to 
   await expect(lab.tooltip).toHaveCount(0)
 })
 
-test('an embedded comparison has a track and totals for each run', async ({ page }) => {
+test('an embedded comparison has a track and totals for each run @exhaustive', async ({ page }) => {
   const lab = await visit(page, `?embed${OUTAGE}&compare=variant+bully&at=7.9s`)
   await expect(lab.history).toHaveCount(2)
   await expect(lab.totals).toHaveCount(2)

@@ -65,7 +65,9 @@ test('the projector tells a partition in a sentence, and a “what if?” ends o
   await expect(page.getByRole('banner')).toContainText('“Durability across failover” is no longer violated')
 })
 
-test('a “what if?” waits for the election that outlasts its story, and names the new leader once', async ({ page }) => {
+test('a “what if?” waits for the election that outlasts its story, and names the new leader once @exhaustive', async ({
+  page,
+}) => {
   await page.goto('./#/consensus?story=how-raft-works&step=append-entries')
   const { next, showAnswer, whatIf } = labOf(page).labels.walkthrough
   await expect(page.getByRole('button', { name: new RegExp(`^(${next}|${showAnswer})$`) })).toBeVisible()
@@ -81,7 +83,7 @@ test('a “what if?” waits for the election that outlasts its story, and names
   await expect(card).not.toContainText(/is the new leader|faults/)
 })
 
-test('a “what if?” shows a node that its story has not introduced only once it has a part to play', async ({
+test('a “what if?” shows a node that its story has not introduced only once it has a part to play @exhaustive', async ({
   page,
 }) => {
   await page.goto('./#/leader-follower?story=saved-but-not-everywhere&step=1')
@@ -137,7 +139,7 @@ for (const language of ['fr', 'en'] as const)
     [1280, 720],
     [1440, 900],
   ] as const)
-    test.describe(`${width} × ${height}, in ${language}${language === 'en' && width > 390 ? ' @exhaustive' : ''}`, () => {
+    test.describe(`${width} × ${height}, in ${language}${language === 'en' || width > 1280 ? ' @exhaustive' : ''}`, () => {
       test.use({ viewport: { width, height }, locale: language, hasTouch: width === 390 })
 
       test('the longest status and its repair are whole, with or without a violation', async ({ page }) => {

@@ -105,7 +105,7 @@ for (const viewport of [
     const isPhone = viewport.width < 500
     test.use({ viewport, locale: 'fr', hasTouch: isPhone })
 
-    for (const id of sample(LABS, 3))
+    for (const id of sample(LABS, 1, Number(isPhone)))
       test(`nothing is covered or clipped in the opening of ${id}`, async ({ page }) => {
         const { point, tryThis, showMe } = patterns.get(id)?.situations[0] ?? {}
         if (!point || !tryThis || !showMe) throw new Error(`The opening of ${id} asks no question.`)

@@ -75,7 +75,7 @@ test('a crashed server is no longer shown as crashed once it has been removed @e
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('the picture fits, and the timeline unfolds on request', async ({ page }) => {
+  test('the picture fits, and the timeline unfolds on request @exhaustive', async ({ page }) => {
     const lab = labOf(page)
     await page.goto('./#/saga?at=1s')
     await expect(lab.pictureParts).toBeInViewport({ ratio: 0.99 })

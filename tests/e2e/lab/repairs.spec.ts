@@ -87,7 +87,7 @@ for (const [fault, item, repaired] of [
     await expect(lab.level).toHaveText('Working again')
   })
 
-test('a single fault keeps its own repair for as long as it lasts', async ({ page }) => {
+test('a single fault keeps its own repair for as long as it lasts @exhaustive', async ({ page }) => {
   const lab = await visit(page, '#/chord?situation=your-turn&do=drift+n8+x1.5+from+1s+to+9s&at=2s')
   const repair = lab.card.getByRole('button', { name: 'End the clock drift of n8' })
   for (const seconds of [2, 5, 8.9]) {
@@ -126,7 +126,7 @@ test('in a task, only the learner’s own faults are repaired', async ({ page })
   await expect(page).not.toHaveURL(/restart\+s1/)
 })
 
-test('below a failed challenge and its hint, the wheel reaches the repair', async ({ page }) => {
+test('below a failed challenge and its hint, the wheel reaches the repair @exhaustive', async ({ page }) => {
   const lab = await visit(page, '#/write-ahead-log?challenge=torn-record')
   await lab.pictureParts.getByRole('button', { name: /^Database, / }).press('c')
   await lab.seek('end')
@@ -145,7 +145,7 @@ test('below a failed challenge and its hint, the wheel reaches the repair', asyn
 test.describe('on a phone, in French', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, locale: 'fr' })
 
-  test('the strip has the repair, beside a step that it keeps folded', async ({ page }) => {
+  test('the strip has the repair, beside a step that it keeps folded @exhaustive', async ({ page }) => {
     const lab = await visit(page, TOLERATED, 'fr')
     await expect(lab.repairEverything).toBeInViewport({ ratio: 1 })
     await lab.repairEverything.tap()

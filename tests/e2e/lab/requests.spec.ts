@@ -1,6 +1,8 @@
 // Sending a request that takes arguments, from the inspector, the context menu and the command palette.
+
 import type { Page } from '@playwright/test'
 import { HALO } from '../../../src/drawing/canvas/style.ts'
+import { sample } from '../../tools/level.ts'
 import { audit } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
@@ -187,7 +189,7 @@ test.describe('the request button', () => {
     await expect(page.getByRole('button', { name: 'Send a request' })).toHaveCount(0)
   })
 
-  test('is among the projector’s tools', async ({ page }) => {
+  test('is among the projector’s tools @exhaustive', async ({ page }) => {
     await labOf(page).open(`#/leader-follower?${QUIET_RUN}`, 'overview')
     await page.keyboard.press('Shift+P')
     await page.locator('[data-projector-tools]').getByRole('button', { name: 'Write a value' }).press('Enter')
@@ -195,11 +197,11 @@ test.describe('the request button', () => {
     await expect(requestLine(page)).toHaveText(/^Write a value, x=71: acknowledged after/)
   })
 
-  for (const [place, query, viewport] of [
+  for (const [place, query, viewport] of sample([
     ['a phone', '', { width: 390, height: 844 }],
     ['a phone held sideways', '', { width: 844, height: 390 }],
     ['an embed', '?embed', { width: 390, height: 600 }],
-  ] as const)
+  ] as const))
     test.describe(`in ${place}`, () => {
       test.use({ viewport, hasTouch: true, isMobile: true })
 
@@ -232,10 +234,10 @@ test.describe('the user’s request', () => {
   }
   const halos = (page: Page) => page.locator(`main path[stroke="${HALO.colour}"][opacity="${HALO.messageOpacity}"]`)
 
-  for (const [place, viewport] of [
+  for (const [place, viewport] of sample([
     ['a desktop', { width: 1280, height: 720 }],
     ['a phone', { width: 390, height: 844 }],
-  ] as const)
+  ] as const))
     test(`has a line, a mark and a halo on ${place}, which follow the playhead`, async ({ page }) => {
       await page.setViewportSize(viewport)
       const lab = await lookUpKey(page)

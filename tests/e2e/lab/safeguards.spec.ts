@@ -98,7 +98,9 @@ test('a safeguard without a situation offers the search, and a task offers neith
   await expect(lab.card.getByRole('button')).toHaveCount(0)
 })
 
-test('a switch that is unsafe when on says so, and the status stays in view beside any parameter', async ({ page }) => {
+test('a switch that is unsafe when on says so, and the status stays in view beside any parameter @exhaustive', async ({
+  page,
+}) => {
   const lab = await visit(page, '#/partitioned-log?situation=your-turn&at=1s')
   const unclean = page.getByRole('checkbox', { name: 'Unclean leader election (unsafe when on)' })
   await expect(unclean).not.toBeChecked()
@@ -120,7 +122,7 @@ test('a suggestion goes with the scripted faults that it relies on', async ({ pa
   await expect(suggestion).toBeVisible()
 })
 
-test('in an embed, the strip answers a safeguard, and undoes what it shows', async ({ page }) => {
+test('in an embed, the strip answers a safeguard, and undoes what it shows @exhaustive', async ({ page }) => {
   const lab = await visit(page, `?embed${BANKS}`)
   await page.keyboard.press('ControlOrMeta+k')
   await lab.dialog.getByRole('combobox').fill('turn off decision log')
@@ -177,7 +179,7 @@ test.describe('on a phone', () => {
     await expect(lab.showHarm).toBeInViewport({ ratio: 1 })
   })
 
-  test('the strip has the repair, also beside a violation', async ({ page }) => {
+  test('the strip has the repair, also beside a violation @exhaustive', async ({ page }) => {
     const lab = await visit(
       page,
       '#/api-gateway?variant=gateway&seed=1&until=12s&authentication=off&do=crash+gateway+at+6s&at=9s',

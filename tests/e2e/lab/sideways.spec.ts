@@ -95,7 +95,7 @@ test('the menu leads to every panel and view, by touch and by keyboard', async (
   await lab.openLesson()
 })
 
-test('a challenge and a comparison leave the picture most of the height, and a design folds its tools too', async ({
+test('a challenge and a comparison leave the picture most of the height, and a design folds its tools too @exhaustive', async ({
   page,
 }) => {
   const lab = await visit(page, '#/monolith-to-microservices?challenge=single-point')

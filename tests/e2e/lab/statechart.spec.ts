@@ -29,14 +29,17 @@ for (const language of sample(['fr', 'en'] as const))
   test.describe(language, () => {
     test.use({ locale: language })
 
-    for (const [pattern, node, boxes] of [
-      ['circuit-breaker', 'breaker', 3],
-      ['consensus', 's1', 4],
-      ['two-phase-commit', 'coordinator', 6],
-      ['two-phase-commit', 'p1', 4],
-      ['saga', 'orchestrator', 5],
-      ['message-queue', 'queue', 4],
-    ] as const)
+    for (const [pattern, node, boxes] of sample(
+      [
+        ['two-phase-commit', 'coordinator', 6],
+        ['circuit-breaker', 'breaker', 3],
+        ['consensus', 's1', 4],
+        ['two-phase-commit', 'p1', 4],
+        ['saga', 'orchestrator', 5],
+        ['message-queue', 'queue', 4],
+      ] as const,
+      2,
+    ))
       test(`${pattern} shows every state of ${node} without scrolling`, async ({ page }) => {
         const { drawing } = await enlarge(page, `#/${pattern}?until=2s&at=1s`, node, language)
         const states = drawing.getByRole('button')
@@ -97,13 +100,13 @@ test('Raft’s chart follows the Pre-Vote setting, and steps through its fourth 
   await expect(inspector.getByRole('figure').getByRole('table')).toHaveCount(0)
 })
 
-test('the breaker gains its forced states once an operator acts', async ({ page }) => {
+test('the breaker gains its forced states once an operator acts @exhaustive', async ({ page }) => {
   const { drawing, taken } = await enlarge(page, '#/circuit-breaker?do=do+breaker+forceOpen+at+1s&at=2s', 'breaker')
   await expect(drawing.getByRole('button')).toHaveCount(6)
   await expect(taken).toHaveText(/^an operator\s?forces it\s?open$/)
 })
 
-test('a candidate’s new attempt has its sentence', async ({ page }) => {
+test('a candidate’s new attempt has its sentence @exhaustive', async ({ page }) => {
   const { dialog, next } = await enlarge(page, '#/leader-election?do=partition+n4,n5+|+n1,n2,n3+at+1s&at=1s', 'n5')
   await next.click()
   await next.click()

@@ -88,7 +88,7 @@ test('a run that ends stopped claims nothing, and its repair extends it', async 
   await expect(lab.level).toHaveText('Working')
 })
 
-test('a change of setting gets a card too', async ({ page }) => {
+test('a change of setting gets a card too @exhaustive', async ({ page }) => {
   const lab = await visit(page, `${RAFT}&at=4s`)
   await expect(lab.card).toHaveCount(0)
   await lab.panel.getByRole('checkbox').first().click()
@@ -152,7 +152,7 @@ test('at 720 px of height, a long list of faults and their answer leave the safe
   await expect(lab.panel.getByRole('checkbox').first()).toBeInViewport({ ratio: 1 })
 })
 
-test('a failing worker can be tried again', async ({ page, context, pageErrors }) => {
+test('a failing worker can be tried again @exhaustive', async ({ page, context, pageErrors }) => {
   await context.route('**/impactJobs-*', (route) => route.abort())
   const lab = await visit(page, DEAD_CLUSTER)
   await expect(lab.card).toContainText(texts.stepFailed)
@@ -194,7 +194,7 @@ test.describe('on a phone', () => {
   })
 })
 
-test('a repair of two faults acts when it is pressed', async ({ page }) => {
+test('a repair of two faults acts when it is pressed @exhaustive', async ({ page }) => {
   const lab = await visit(page, '#/mutual-exclusion?until=12s&do=crash+n5+at+0.5s&do=cut+n1-n2+from+2s&at=3.4s')
   await expect(lab.level).toHaveText('Stopped')
   await lab.card.getByRole('button', { name: /^Restart n5 and / }).click()

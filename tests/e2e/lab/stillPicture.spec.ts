@@ -127,7 +127,9 @@ test.describe('on a phone', () => {
     await broken.expectSamePicture('with the violation')
   })
 
-  test('a challenge lists only what it allows, and its verdict leaves the picture in place', async ({ page }) => {
+  test('a challenge lists only what it allows, and its verdict leaves the picture in place @exhaustive', async ({
+    page,
+  }) => {
     const lab = await visit(page, '#/monolith-to-microservices?challenge=single-point')
     const task = page.getByRole('region', { name: challengeTexts.en.challenge })
     const node = lab.nodes.and(page.locator('[data-node="p2"]'))
@@ -151,7 +153,9 @@ test.describe('on a phone', () => {
     await expect(page).not.toHaveURL(/restart/)
   })
 
-  test('a task’s picture is above its settings, and keeps its layout when one changes', async ({ page }) => {
+  test('a task’s picture is above its settings, and keeps its layout when one changes @exhaustive', async ({
+    page,
+  }) => {
     const lab = await visit(page, '#/retry?challenge=calm-the-storm')
     const task = page.getByRole('region', { name: challengeTexts.en.task })
     const [picture, title] = [await lab.drawing.boundingBox(), await task.getByText(/^How could this/).boundingBox()]

@@ -109,10 +109,10 @@ test.describe('in French, whose labels are longer', () => {
   }
 })
 
-for (const [width, height] of [
-  [1100, 720],
+for (const [width, height] of sample([
   [390, 844],
-] as const)
+  [1100, 720],
+] as const))
   test.describe(`${width} × ${height}, in French`, () => {
     test.use({ viewport: { width, height }, locale: 'fr' })
 
@@ -136,7 +136,7 @@ for (const [width, height] of [
     })
   })
 
-test('on a phone, the hint still says how to restart a node that has just crashed', async ({ page }) => {
+test('on a phone, the hint still says how to restart a node that has just crashed @exhaustive', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   const lab = labOf(page, 'en')
   // The timeline stays folded, so that the strip confirms the edit.

@@ -74,7 +74,7 @@ test('a tool that can affect no node is not offered, and another says why it lea
 test.describe('on a phone, in French', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, locale: 'fr' })
 
-  test('a long status and its repair leave the tools uncovered', async ({ page }) => {
+  test('a long status and its repair leave the tools uncovered @exhaustive', async ({ page }) => {
     await page.goto('./#/saga?situation=your-turn&at=2s')
     const lab = labOf(page, 'fr')
     await lab.selectTool('delay')

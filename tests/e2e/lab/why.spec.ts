@@ -133,7 +133,7 @@ test('the account stays if the worker fails, and the tests can be tried again @e
   pageErrors.length = 0
 })
 
-test('on a phone, the whole headline and the stage stay above the explanation', async ({ page }) => {
+test('on a phone, the whole headline and the stage stay above the explanation @exhaustive', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   const { panel, button, headline, steps, compare } = whyOf(page)
   await page.goto(`./${ORDERED_TWICE}&at=2.81s`)

@@ -113,7 +113,7 @@ test('a repair after the suggested crash is not asked for that crash again @exha
   await expect(lab.panel).toContainText(/ignores lookups for 30\ss/)
 })
 
-test('a question that overflows the band stays in the side panel, with its button', async ({ page }) => {
+test('a question that overflows the band stays in the side panel, with its button @exhaustive', async ({ page }) => {
   const lab = labOf(page)
   const question = /Crash the Stock service/
   await page.goto('./#/saga')
@@ -126,7 +126,7 @@ test('a question that overflows the band stays in the side panel, with its butto
   await expect(page.getByText(question)).toHaveCount(1)
 })
 
-test('the projector keeps the question after the first of its three crashes', async ({ page }) => {
+test('the projector keeps the question after the first of its three crashes @exhaustive', async ({ page }) => {
   await page.goto('./#/leader-election')
   await labOf(page).playhead.fill('3499000')
   await page.keyboard.press('Shift+P')
@@ -153,7 +153,7 @@ test('the repair includes the user’s own fault, and “Start again” brings t
 test.describe('on a phone, with motion', () => {
   test.use({ ...withMotion, viewport: { width: 390, height: 844 }, hasTouch: true })
 
-  test('a question about a setting leads to it, and gets its answer', async ({ page }) => {
+  test('a question about a setting leads to it, and gets its answer @exhaustive', async ({ page }) => {
     await page.goto('./#/retry')
     await labOf(page).playhead.fill('5259000')
     await page.getByRole('button', { name: 'Parameters' }).tap()

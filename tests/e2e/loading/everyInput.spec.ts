@@ -283,7 +283,7 @@ for (const { locale, viewport } of sample(SCREENS))
         page,
       }) => {
         const shared = ON_EVERY_PAGE.filter(([name]) => hash !== '#/marking' || !name.includes('dropped'))
-        for (const input of [...sample(shared, 4, turn), ...ownInputs])
+        for (const input of [...sample(shared, 2, turn), ...ownInputs])
           await test.step(input[0], () => expectRefusal(userOf(page, locale), hash, input))
       })
   })

@@ -111,7 +111,9 @@ test('a reader who crashes a node before its author does sees no warning, unlike
   }
 })
 
-test('an embedded run answers the faults of its author, and has totals in words and a link', async ({ page }) => {
+test('an embedded run answers the faults of its author, and has totals in words and a link @exhaustive', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 560, height: 600 })
   await page.goto('./?embed#/consensus?do=crash+s1+at+1s&do=crash+s2+at+1s&do=crash+s3+at+1s&until=8s&at=5s')
   await expect(page.getByRole('region', { name: 'Status' })).toContainText('Stopped')

@@ -88,7 +88,7 @@ for (const [language, tag] of [
   test.describe(() => {
     test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, locale: language })
 
-    test(`on a phone, no button of a verdict is cut, in ${language}${tag}`, async ({ page }) => {
+    test(`on a phone, no button of a verdict is cut, in ${language}${tag} @exhaustive`, async ({ page }) => {
       const texts = challengeTexts[language]
       const task = page.getByRole('region', { name: texts.challenge })
       await page.goto('./#/leader-election')

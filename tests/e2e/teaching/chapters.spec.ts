@@ -2,6 +2,7 @@
 
 import type { Locator, Page } from '@playwright/test'
 import { loadChapterPlans } from '../../../src/app/learn/course/chapters/chapterPlans.ts'
+import { sample } from '../../tools/level.ts'
 import { findViolations } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
@@ -75,10 +76,10 @@ test('a student goes from their book to a chapter, a lesson, the quiz and their 
   await expect(page.getByRole('button', { name: TEACHING })).toHaveCount(2)
 })
 
-for (const { book, title, firstStory } of [
+for (const { book, title, firstStory } of sample([
   { book: 'Van Steen and Tanenbaum', title: 'Coordination', firstStory: 'what-time-is-it' },
   { book: 'DDIA, 1st edition', title: 'Replication', firstStory: 'saved-but-not-everywhere' },
-])
+]))
   test(`four clicks project chapter 5 of ${book}, and a key starts its first story`, async ({ page }) => {
     await page.goto('.')
     await page.getByRole('link', { name: 'Textbooks', exact: true }).click()
@@ -92,7 +93,7 @@ for (const { book, title, firstStory } of [
     await expect(page).toHaveURL(new RegExp(`story=${firstStory}.*plan=.*-ch5`))
   })
 
-test('a chapter’s plan opens from its link, keeps its place after a reload, and can be edited as a copy', async ({
+test('a chapter’s plan opens from its link, keeps its place after a reload, and can be edited as a copy @exhaustive', async ({
   page,
 }) => {
   const { dialog } = labOf(page)

@@ -50,7 +50,7 @@ test('the search opens a lesson at the section that mentions the query', async (
   await expect(page.getByRole('article').getByRole('heading', { name: 'References' })).toBeInViewport()
 })
 
-test('the search leads to a textbook’s chapter, and the chapter to a story and back', async ({ page }) => {
+test('the search leads to a textbook’s chapter, and the chapter to a story and back @exhaustive', async ({ page }) => {
   const { labels, dialog } = labOf(page)
   await page.goto('./#/lessons')
   await page.getByRole('link', { name: labels.page.textbooks }).click()

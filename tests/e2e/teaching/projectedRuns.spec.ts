@@ -177,7 +177,9 @@ test('the story’s next event is one press away, and the remote keeps its keys'
   await expect(panel).toBeHidden()
 })
 
-test('an embedded “what if?” says that the script has stopped, and unfolds its events', async ({ page }) => {
+test('an embedded “what if?” says that the script has stopped, and unfolds its events @exhaustive', async ({
+  page,
+}) => {
   await page.goto(`./?embed#/${TWO_SERVERS_DOWN}`)
   await expect(page.getByRole('button', { name: /^(Next|See what happens)$/ })).toBeVisible()
   await page.getByRole('button', { name: 'What if…?' }).click()
@@ -206,7 +208,9 @@ test('after a setting, a “what if?” lists the story’s later faults, and a 
   expect((await track.boundingBox())?.width).toBeGreaterThan(150)
 })
 
-test('a “what if?” lists the story’s restart, which a setting would get the credit for', async ({ page }) => {
+test('a “what if?” lists the story’s restart, which a setting would get the credit for @exhaustive', async ({
+  page,
+}) => {
   await startWhatIf(page, 'two-phase-commit?story=nobody-knows&step=blocked-transfers')
   await page.getByRole('button', { name: 'Parameters' }).press('Enter')
   await page.getByRole('textbox', { name: 'Decision timeout' }).fill('100')
@@ -219,7 +223,7 @@ test('a “what if?” lists the story’s restart, which a setting would get th
 test.describe('on a 4:3 projector, in French', () => {
   test.use({ viewport: { width: 1024, height: 768 }, locale: 'fr' })
 
-  test('a story’s many lines leave the user’s own and the answer in view', async ({ page }) => {
+  test('a story’s many lines leave the user’s own and the answer in view @exhaustive', async ({ page }) => {
     const { walkthrough } = labOf(page, 'fr').labels
     const panel = page.getByRole('region', { name: walkthrough.whatIf })
     const events = panel.getByRole('listitem')
@@ -249,7 +253,7 @@ test.describe('on a 4:3 projector, in French', () => {
     }
   })
 
-  test('the crash of an idle consumer ends beside the lag that the story has anyway', async ({ page }) => {
+  test('the crash of an idle consumer ends beside the lag that the story has anyway @exhaustive', async ({ page }) => {
     const panel = page.getByRole('region', { name: labOf(page, 'fr').labels.walkthrough.whatIf })
     await startWhatIf(page, 'partitioned-log?story=one-consumer-too-many&step=idle-consumer', 'fr')
     await choose(page, page.getByRole('button', { name: /^Consommateur 4, / }), /^Faire planter/)
@@ -292,7 +296,7 @@ test.describe('on a 4:3 projector, in French', () => {
   })
 })
 
-test('a “what if?” lists the user’s crash, whatever caption falls at its instant', async ({ page }) => {
+test('a “what if?” lists the user’s crash, whatever caption falls at its instant @exhaustive', async ({ page }) => {
   const panel = page.getByRole('region', { name: 'What if…?' })
   await startWhatIf(page, 'async-messaging?story=when-is-an-order-taken&step=synchronous-call')
   await choose(page, page.getByRole('button', { name: /^Database, / }), /^Slow/)
@@ -303,13 +307,13 @@ test('a “what if?” lists the user’s crash, whatever caption falls at its i
   await expect(panel.getByRole('listitem').filter({ hasText: 'The database crashes' })).toHaveCount(1)
 })
 
-test('the ending of two runs names the one that it is about', async ({ page }) => {
+test('the ending of two runs names the one that it is about @exhaustive', async ({ page }) => {
   await startWhatIf(page, 'async-messaging?story=when-is-an-order-taken&step=durable-queue')
   await page.keyboard.press('End')
   await expect(page.locator('[data-conclusion]')).toContainText(/^Durable queue: \w+ · .*No claim was violated/)
 })
 
-test('a “what if?” leaves out the story’s actions on a node that is down', async ({ page }) => {
+test('a “what if?” leaves out the story’s actions on a node that is down @exhaustive', async ({ page }) => {
   await startWhatIf(page, 'consensus?story=is-it-saved&step=committed-entry')
   await choose(page, page.getByRole('button', { name: /^s5, / }), /^Crash/)
   await page.keyboard.press('End')
@@ -317,7 +321,9 @@ test('a “what if?” leaves out the story’s actions on a node that is down',
   await expect(events.filter({ hasText: 'part of the story' })).toHaveText([/ s1: /, / s1: /, / s1: /])
 })
 
-test('a “what if?” tells the end of the story’s pause, and keeps its number with its unit', async ({ page }) => {
+test('a “what if?” tells the end of the story’s pause, and keeps its number with its unit @exhaustive', async ({
+  page,
+}) => {
   await startWhatIf(page, 'bulkhead?story=ship-that-does-not-sink&step=permits-exhausted')
   await choose(page, page.getByRole('button', { name: /^Search, / }), /^Resume/)
   await page.keyboard.press('End')
@@ -325,7 +331,7 @@ test('a “what if?” tells the end of the story’s pause, and keeps its numbe
   await expect(events).toHaveText([/The Search service resumes after 3\.6\u202fs\.$/])
 })
 
-test('the notice of a new setting covers nothing in a “what if?”', async ({ page }) => {
+test('the notice of a new setting covers nothing in a “what if?” @exhaustive', async ({ page }) => {
   await startWhatIf(page)
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await page.getByRole('button', { name: 'Parameters' }).press('Enter')

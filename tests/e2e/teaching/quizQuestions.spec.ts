@@ -1,4 +1,5 @@
 // A story's question stands alone in a quiz, and is in view without scrolling.
+
 import { selfTestTexts } from '../../../src/app/teach/quiz/texts.ts'
 import type { Step } from '../../../src/pattern-api/walkthrough.ts'
 import { registry } from '../../../src/patterns/registry.ts'
@@ -6,6 +7,7 @@ import type { StoryPart } from '../../../src/runs/plans/plan.ts'
 import { writePlanLink } from '../../../src/runs/plans/planLink.ts'
 import { QUIZ_LINK } from '../../../src/session/navigation/router.ts'
 import { stripMarkup } from '../../../src/text/markup.ts'
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 
 const patterns = await Promise.all(registry.map(async ({ load }) => (await load()).default))
@@ -16,10 +18,10 @@ const stories = patterns.flatMap(({ card, walkthroughs = [] }) =>
   })),
 )
 
-for (const [lang, viewport] of [
-  ['en', { width: 1280, height: 720 }],
+for (const [lang, viewport] of sample([
   ['fr', { width: 390, height: 844 }],
-] as const) {
+  ['en', { width: 1280, height: 720 }],
+] as const)) {
   test.describe(`${viewport.width} × ${viewport.height}`, () => {
     test.use({ viewport, locale: lang })
 

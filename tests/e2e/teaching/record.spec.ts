@@ -41,7 +41,7 @@ test.describe('a video', () => {
     expect(chapters.map(({ startSeconds }) => startSeconds)).toEqual([0, 2.52])
   })
 
-  test('holds a question for as long as it takes to read, and then for 3 s', async ({ page, baseURL }) => {
+  test('holds a question for as long as it takes to read, and then for 3 s @exhaustive', async ({ page, baseURL }) => {
     test.slow()
     const script = await scriptOf('leader-follower/saved-but-not-everywhere')
     const question = findStory(leaderFollower, 'saved-but-not-everywhere')?.steps[0]?.question?.asks.en ?? ''
@@ -62,7 +62,7 @@ test.describe('a video', () => {
     expect(screens.at(-1)?.text).toContain('Watchwhichvalueitgets')
   })
 
-  test('with recordings of version 1.4.0, plays a step while it is spoken, and counts down in silence', async ({
+  test('with recordings of version 1.4.0, plays a step while it is spoken, and counts down in silence @exhaustive', async ({
     page,
     baseURL,
   }) => {

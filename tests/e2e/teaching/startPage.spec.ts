@@ -260,7 +260,7 @@ test('nothing animates when the user prefers reduced motion @exhaustive', async 
 test.describe('on a phone (390 × 844)', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a pattern opens from its family, and leads to its lesson and back', async ({ page }) => {
+  test('a pattern opens from its family, and leads to its lesson and back @exhaustive', async ({ page }) => {
     const lab = labOf(page)
     await page.goto('./')
     const card = page.locator('a[href="#/transactional-outbox"]')
