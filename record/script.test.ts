@@ -41,9 +41,12 @@ test('a story’s script begins with the pattern’s purpose, explains each step
 })
 
 test.for([
-  ...[primer, ...registry].map(({ id }) => id),
+  ...sample(
+    [primer, ...registry].map(({ id }) => id),
+    4,
+  ),
   'design',
-  ...sample([...plans.map(({ id }) => id), ...listChapters(textbooks).flatMap(chapterPlanIds)], 2),
+  ...sample([...listChapters(textbooks).flatMap(chapterPlanIds), ...plans.map(({ id }) => id)]),
 ])('the full scripts of %s have more lines than those of version 1.4.0', { tags: ['long'] }, async (subject) => {
   const films = await findFilms([subject])
   expect(films).not.toEqual([])

@@ -1,8 +1,10 @@
 // On a phone held sideways, every lab opens on a picture as legible as on any other screen. Its other situations may
 // have more nodes than the height has room for.
+
 import { expect, test } from 'vitest'
 import { createComposer } from '../../src/drawing/compose.ts'
 import { registry } from '../../src/patterns/registry.ts'
+import { sample } from '../tools/level.ts'
 import { createMomentFactory } from './drawings.ts'
 import { MIN_TEXT_PX, SIDEWAYS_STAGE, smallestTextOf } from './geometry.ts'
 import { finalSample, loadPicture } from './pictures.ts'
@@ -13,7 +15,7 @@ test.each(registry)('$id: the text of each situation is large enough', { tags: '
   const pattern = (await load()).default
   const picture = await loadPicture(id)
   if (!picture) return
-  for (const [index, situation] of pattern.situations.entries()) {
+  for (const [index, situation] of sample(pattern.situations, 2).entries()) {
     // The size of a picture depends only on the settings.
     const start = finalSample(pattern, { ...situation, interventions: [], untilMs: 1 })
     for (const lang of ['en', 'fr'] as const) {

@@ -22,6 +22,8 @@ import { sample } from '../tools/level.ts'
 
 /** Only this many of a pattern's numbers are tried. It lists its own before those of the traffic and the network. */
 const NUMBERS = 3
+/** The patterns whose offers the sample searches. The search finds a run for the first, and none for the second. */
+const SEARCHED = ['leader-follower', 'distributed-snapshot']
 const KEPT =
   /“([^”]+)” is no longer violated(?:, though it is not guaranteed (with these settings|under these faults))?/
 
@@ -72,7 +74,7 @@ test.for(cases)('$path agrees with `run` on a claim that is no longer violated',
   )
   const offers: { name: string; run: Run; claim: Claim }[] = []
   for (const { id, original } of sample(violating))
-    for (const { name, run: edited } of sample(listChanges(original, pattern), 3)) {
+    for (const { name, run: edited } of sample(listChanges(original, pattern), 2)) {
       const { says, until, unguaranteed } = describeWhatIf(original, edited, pattern)
       const run = { ...edited, until }
       const [, title, unmet] = KEPT.exec(says.en) ?? []
@@ -90,7 +92,8 @@ test.for(cases)('$path agrees with `run` on a claim that is no longer violated',
         offers.push({ name: where, run, claim })
       } else expect(reported?.untested, where).toBeUndefined()
     }
-  for (const { name, run, claim } of sample(offers)) {
+  // A search that finds nothing uses up its whole budget.
+  for (const { name, run, claim } of sample(offers, SEARCHED.includes(pattern.card.id) ? 1 : 0)) {
     const found = await findCounterexample(run, pattern, claim)
     if (process.env.PRINT_ANSWERS) console.log(`${path} ${name}\n  ${found ? 'Found' : 'Not found'}`)
     if (!found) continue

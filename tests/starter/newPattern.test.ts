@@ -1,10 +1,12 @@
 // Runs `npm run new-pattern` in a copy of the project, then the checks that a new pattern and a new draft must pass.
 // The starters themselves are type-checked and linted with the rest of the project.
+
 import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { sample } from '../tools/level.ts'
 
 const PROJECT = join(import.meta.dirname, '../..')
 /** The id that the guide uses, unless someone has followed it in this clone. */
@@ -99,7 +101,7 @@ describe('the new draft', () => {
     expect(expectSuccess(searchDraft)).toContain('No violation found in 1,000 runs.')
   })
 
-  test.each([sweep, searchDraft])('with a bug, fails `%s` in a run that its author can replay', (command) => {
+  test.each(sample([sweep, searchDraft]))('with a bug, fails `%s` in a run that its author can replay', (command) => {
     edit(protocol, '[save, SYNC, reply]', '[save, reply]')
     const { status, output } = run(command)
     const [replay = ''] = /npm run -s sim -- run .*/.exec(output) ?? []
@@ -107,7 +109,7 @@ describe('the new draft', () => {
     expect(run(replay).output).toMatch(/✗ +increasing-tickets/)
   })
 
-  test.each([checkDraft, searchDraft, explore, `npm run -s sim -- run ${DRAFT}`])(
+  test.each(sample([checkDraft, searchDraft, explore, `npm run -s sim -- run ${DRAFT}`]))(
     'is told by `%s` where it threw',
     (command) => {
       edit(protocol, 'const number = last + 1', "const number = JSON.parse('oops')")

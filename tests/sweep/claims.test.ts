@@ -18,7 +18,7 @@ const MAX_EXTRA_RUNS = 30
  * The number of trace events to simulate per pattern. An expensive pattern gets fewer than RUNS runs per claim, but
  * always at least one. This keeps this test suite short as the catalogue grows.
  */
-const EVENT_BUDGET = sampleSize(40_000, 200_000)
+const EVENT_BUDGET = sampleSize(20_000, 200_000)
 
 const patterns = await Promise.all(registry.map(async ({ load }) => (await load()).default))
 

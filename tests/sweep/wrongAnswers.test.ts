@@ -10,10 +10,11 @@ import { sample } from '../tools/level.ts'
 const graders = createGraderPool(availableParallelism())
 afterAll(() => graders.close())
 
-describe.concurrent.each(exerciseCards.map(({ id }) => id))('%s', (id) => {
+// The sample has a slip for every other exercise, and an answer that ignores the pattern for the rest.
+describe.concurrent.each(exerciseCards.map(({ id }, index) => [id, index % 2] as const))('%s', (id, slips) => {
   // A mistake with an exact mark is there to test the marking rules, so it is always graded.
   const mistakes = readMistakes(id)
-  const sampled = sample(mistakes)
+  const sampled = sample(mistakes, slips)
   test.each(mistakes.filter((mistake) => mistake.mark || sampled.includes(mistake)))(
     'an answer that $mistake loses a fair share of its points',
     async ({ program, fails, isMajor, mark: exactMark }) => {
@@ -34,10 +35,13 @@ describe.concurrent.each(exerciseCards.map(({ id }) => id))('%s', (id) => {
     expect(readLazyAnswers(id).length).toBeGreaterThanOrEqual(2)
   })
 
-  test.each(sample(readLazyAnswers(id)))('$file, which ignores the pattern, gets at most 20%', async ({ program }) => {
-    const { mark, requirements } = await graders.run({ exercise: id, program })
-    const met = requirements.filter((requirement) => requirement.met).map((requirement) => requirement.id)
-    expect(met, 'An error would lower the mark for another reason').toContain('no-errors')
-    expect(mark, `Met: ${met.join(', ')}`).toBeLessThanOrEqual(0.2)
-  })
+  test.each(sample(readLazyAnswers(id), 1 - slips))(
+    '$file, which ignores the pattern, gets at most 20%',
+    async ({ program }) => {
+      const { mark, requirements } = await graders.run({ exercise: id, program })
+      const met = requirements.filter((requirement) => requirement.met).map((requirement) => requirement.id)
+      expect(met, 'An error would lower the mark for another reason').toContain('no-errors')
+      expect(mark, `Met: ${met.join(', ')}`).toBeLessThanOrEqual(0.2)
+    },
+  )
 })

@@ -1,6 +1,8 @@
 // Property: every link that Faultline writes reads back as the same run, however it is passed on.
+
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { sampleSize } from '../../../tests/tools/level.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { challengeRun, defaultRun, situationRun } from '../../pattern-api/initialRuns.ts'
 import type { Parameter } from '../../pattern-api/parameter.ts'
@@ -167,7 +169,7 @@ test('a link reads back as the same run, whatever its notes and intervention val
       const hash = await expectRoundTrip(run, toyPattern, options)
       forms.add(hash.includes('?z=') ? 'packed' : 'readable')
     }),
-    { numRuns: 400 },
+    { numRuns: sampleSize(100, 400) },
   )
   expect(forms).toEqual(new Set(['packed', 'readable']))
 })

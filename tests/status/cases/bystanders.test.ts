@@ -44,7 +44,7 @@ test.each(variants)(
   { tags: 'long' },
   async (pattern, variant, pairs) => {
     const blamed: string[] = []
-    for (const [culprit, bystander] of sample(pairs, 2)) {
+    for (const [culprit, bystander] of sample(pairs)) {
       const [harmful, negligible] = [`fail 50% at ${culprit} from 2s`, `fail 1% at ${bystander} from 2s`]
       const alone = await play({ pattern, variant, interventions: [harmful] })
       if (alone.level === 'working' || !alone.says.includes('50%')) continue
@@ -99,7 +99,7 @@ test.each(patterns.map((pattern) => [pattern.card.id, listMixedFaults(pattern)] 
     for (const { harmful, culprit, others } of sample(cases, 2)) {
       const alone = await statusOf({ pattern, interventions: [harmful] })
       if (!culprit.test(alone) || !alone.includes(' failed')) continue
-      for (const { mild, bystander } of sample(others, 2)) {
+      for (const { mild, bystander } of sample(others)) {
         const says = await statusOf({ pattern, interventions: [mild, harmful] })
         if (says.includes(' failed') && bystander.test(says) && !culprit.test(says))
           blamed.push(`${mild}, ${harmful}: ${says}`)
