@@ -529,6 +529,11 @@ export const otherClass: LocalizedText = {
   fr: 'Il s’agit d’une autre classe : aucune ligne de la classe ouverte n’y figure. Pour la corriger, fermez d’abord le fichier ouvert.',
 }
 
+export const markingAsUpdate: LocalizedText = {
+  en: 'This is a saved marking. Open it first, with “Choose another file”, and then update it with the newer answers.',
+  fr: 'Ce fichier est une correction enregistrée. Ouvrez-la d’abord avec « Changer de fichier », puis actualisez-la avec les réponses plus récentes.',
+}
+
 export const otherWorksheet: LocalizedText = {
   en: 'This worksheet has none of the participants of the open one. Download it from the same Moodle assignment.',
   fr: 'Ce formulaire ne contient aucun participant de celui qui est ouvert. Téléchargez-le depuis le même devoir Moodle.',

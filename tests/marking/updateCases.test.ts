@@ -52,7 +52,9 @@ async function enter(work: MarkingWork, ...entries: readonly (string | Entries)[
   return { ...work, adjustments }
 }
 
-/** Agrees to the update. `removed` names the rows without a partner, with `*` for entries and `>` before an offer. */
+const ENTRY_SIGNS = { none: '', kept: '=', deleted: '*' }
+
+/** Agrees to the update. `removed` names the rows without a partner, with the sign of their entries and `>` before an offer. */
 async function update(work: MarkingWork, file: File, acceptsOffers = false) {
   const source = await toSource(file)
   const prepared = await prepareUpdate(work, source, markSubmissions)
@@ -60,8 +62,8 @@ async function update(work: MarkingWork, file: File, acceptsOffers = false) {
   const moved = losses.removed.flatMap(({ submission, partner }) => (acceptsOffers && partner ? [submission] : []))
   const { adjustments, counts } = applyUpdate(prepared, work.adjustments, moved)
   const removed = losses.removed.map(
-    ({ submission, hasEntries, partner }) =>
-      `${submission.name}${hasEntries ? '*' : ''}${partner ? ` > ${partner.name}` : ''}`,
+    ({ submission, entries, partner }) =>
+      `${submission.name}${ENTRY_SIGNS[entries]}${partner ? ` > ${partner.name}` : ''}`,
   )
   const updated = { ...work, source, choice: prepared.choice, adjustments }
   return { ...prepared, ...losses, work: updated, counts, removed, isAsked: needsConsent(prepared, losses) }
@@ -198,6 +200,26 @@ test('an entry that was kept for a new row stays when the first row is removed',
   expect(await print(kept)).toBe('1 - - 1')
   expect(await print((await update(kept, form(BOB, CY, again))).work)).toBe('- - 1')
   expect(await print((await update(work, form(BOB, CY, again))).work)).toBe('- - 1!')
+})
+
+test('the question says that a removed row’s entries are deleted only if its student loses some', async () => {
+  const again = 'Ann Reed;a@x.test;2101;failed'
+  const listRemoved = async (work: MarkingWork, ...rows: string[]) => (await update(work, form(...rows))).removed
+  const both = await enter(await open(form(ANN, again, BOB)), '1')
+  expect(await listRemoved(both, again, BOB)).toEqual(['Ann Reed='])
+  expect(await listRemoved(both, BOB)).toEqual(['Ann Reed*', 'Ann Reed*'])
+
+  const first = await enter(await open(form(ANN, BOB)), '1')
+  const late = (await update(first, form(ANN, BOB, again))).work
+  expect(await listRemoved(late, BOB, again)).toEqual(['Ann Reed='])
+  expect(await listRemoved(late, ANN, BOB)).toEqual(['Ann Reed='])
+
+  // An answer to another part got no copy of the entry.
+  const other = 'Ann Reed;a@x.test;2101;other'
+  expect(await listRemoved((await update(first, form(ANN, BOB, other))).work, BOB, other)).toEqual(['Ann Reed*'])
+
+  const team = await enter(await open(form(ANN, 'Bob Hale;;2101;failed'), { ids: ['C'] }), '1')
+  expect(await listRemoved(team, ANN)).toEqual(['Bob Hale*'])
 })
 
 test('what was typed for two joined names follows the row in which it was typed, and goes with it', async () => {

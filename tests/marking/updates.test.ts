@@ -139,7 +139,7 @@ describe.each<[Format, string[], string[]]>([
 
       for (const { row, student } of before) {
         const isNamed = losses.removed.some(
-          ({ submission, hasEntries }) => hasEntries && submission.row === student.row,
+          ({ submission, entries }) => entries === 'deleted' && submission.row === student.row,
         )
         const own = after.filter((newer) => newer.row.student === row.student)
         // A conflict shows its entries too, and asks which one counts.

@@ -107,6 +107,11 @@ function closestFirst(rows: readonly Submission[], row: Student): Submission[] {
   return rows.toSorted((a, b) => countShared(b) - countShared(a))
 }
 
+/** True if each of a row's entries is in one of the others, as it was typed. */
+export function areEntriesIn(others: readonly Adjustment[], own: Adjustment): boolean {
+  return listEntered(own).every((id) => others.some((other) => textOf(other, id) === textOf(own, id)))
+}
+
 function textOf({ points, comment }: Adjustment, id: string): string {
   return id === COMMENT ? comment : (points[id] ?? '')
 }

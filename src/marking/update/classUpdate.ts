@@ -8,7 +8,7 @@ import { keyPrefixOf } from '../reading/classFile.ts'
 import { type ClassSource, readClass } from '../reading/classSource.ts'
 import type { Submission, Submissions } from '../reading/submission.ts'
 import * as texts from '../texts.ts'
-import { copyToUnseen, moveEntries, type UnseenRow } from './carryEntries.ts'
+import { areEntriesIn, copyToUnseen, moveEntries, type UnseenRow } from './carryEntries.ts'
 import { hasAnswer, listPairs, type Pair, type Pairing, pairRows } from './pairRows.ts'
 import { type NewerReading, readNewer } from './readNewer.ts'
 import { findRelatives, type Relatives } from './relatives.ts'
@@ -28,6 +28,7 @@ interface SheetUpdate extends Pairing {
   readonly sheet: string | null
   /** Those of the former rows. */
   readonly relatives: ReadonlyMap<number, Relatives>
+  readonly newRelatives: ReadonlyMap<number, Relatives>
   readonly unseen: readonly UnseenRow[]
 }
 
@@ -35,7 +36,8 @@ export interface RemovedRow {
   readonly submission: Submission
   /** Null for the open sheet. */
   readonly sheet: string | null
-  readonly hasEntries: boolean
+  /** They are `kept` if they all stay in other rows of its student. */
+  readonly entries: 'none' | 'kept' | 'deleted'
   /** The new row to which its entries can be moved. */
   readonly partner: Submission | undefined
 }
@@ -110,25 +112,42 @@ async function prepareSheet(
     const row = newStudents.get(change.newer.row)
     return row ? { row, former: change.former && formerStudents.get(change.former.row), people: change.people } : []
   })
-  return { ...pairing, sheet, relatives: findRelatives(former.submissions), unseen }
+  return { ...pairing, sheet, relatives: findRelatives(former.submissions), newRelatives, unseen }
 }
 
 export function listLosses({ openSheet, otherSheets }: ClassUpdate, adjustments: Adjustments): Losses {
   const sheets = [openSheet, ...otherSheets]
   const removed = sheets.flatMap((update) => {
     const partners = new Map(update.possible.map(({ former, newer }) => [former, newer]))
+    const predictEntries = createPrediction(update, adjustments)
     return update.removed.flatMap((submission) => {
-      const joined = update.relatives.get(submission.row)?.joined ?? []
-      const hasEntries = listEntered(adjustmentInRow(submission, joined, adjustments)).length > 0
+      const entries = predictEntries(submission)
+      const hasEntries = entries !== 'none'
       const sheet = update === openSheet ? null : update.sheet
       if (sheet !== null && !hasEntries) return []
-      return { submission, sheet, hasEntries, partner: hasEntries ? partners.get(submission) : undefined }
+      return { submission, sheet, entries, partner: hasEntries ? partners.get(submission) : undefined }
     })
   })
   const formerRows = sheets.flatMap((update) => [...update.removed, ...listPairs(update).map(({ former }) => former)])
   const knownKeys = new Set(formerRows.flatMap(({ keys }) => keys))
   const strays = Object.entries(adjustments).filter(([key]) => !knownKeys.has(key))
   return { removed, hasStrayEntries: strays.some(([, adjustment]) => listEntered(adjustment).length > 0) }
+}
+
+/** Returns a function that says what the update does with the entries of a removed row. */
+function createPrediction(update: SheetUpdate, adjustments: Adjustments): (row: Submission) => RemovedRow['entries'] {
+  const pairs = listPairs(update)
+  const newerRows = new Map(pairs.map(({ former, newer }) => [former, newer]))
+  const carried = moveEntries(pairs, update.relatives, adjustments)
+  return (row) => {
+    const { joined = [], hasOneName = true } = update.relatives.get(row.row) ?? {}
+    const own = adjustmentInRow(row, joined, adjustments)
+    if (listEntered(own).length === 0) return 'none'
+    const remaining = joined
+      .flatMap((other) => newerRows.get(other) ?? [])
+      .map((newer) => adjustmentInRow(newer, update.newRelatives.get(newer.row)?.joined ?? [], carried))
+    return hasOneName && areEntriesIn(remaining, own) ? 'kept' : 'deleted'
+  }
 }
 
 export function needsConsent({ goneColumns, mayBeNextHomework }: ClassUpdate, losses: Losses): boolean {

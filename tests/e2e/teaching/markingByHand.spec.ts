@@ -245,7 +245,15 @@ test('a newer export keeps the marking, and asks before anything is lost', async
   await question.getByRole('button', { name: 'Open as another class' }).click()
   const saved = await download(page, 'Save and continue')
   await expect(page.getByRole('status').filter({ hasText: '1 row marked' })).toBeVisible()
+  await update(saved)
+  await expect(page.getByRole('alert')).toContainText('This is a saved marking')
   await dropFile(page, 'saved.json', saved)
+  await expect(page.getByRole('row', { name: /^Bob Kahn Row 3/ })).toContainText('3.5 / 5')
+
+  await update(form(ada, bob, ...late.slice(0, 1), ['John', '', failure]))
+  await expect(question).toContainText(/Bob Kahn \(Row 5.*Your entries are kept/)
+  await question.getByRole('button', { name: 'Update', exact: true }).click()
+  await expect(page.getByText('0 new rows, 0 changed, 1 removed, 4 unchanged.')).toBeVisible()
   await expect(page.getByRole('row', { name: /^Bob Kahn Row 3/ })).toContainText('3.5 / 5')
 })
 

@@ -18,9 +18,10 @@ export function UpdateDialog({ update, losses, openAsOtherClass }: UpdateQuestio
   const listId = useId()
   const [moved, setMoved] = useState<readonly Submission[]>([])
   const { mayBeNextHomework, goneColumns } = update
-  const removed = losses.removed.toSorted((a, b) => Number(b.hasEntries) - Number(a.hasEntries))
+  const removed = losses.removed.toSorted((a, b) => Number(b.entries === 'deleted') - Number(a.entries === 'deleted'))
   const deletesEntries =
-    losses.hasStrayEntries || removed.some(({ submission, hasEntries }) => hasEntries && !moved.includes(submission))
+    losses.hasStrayEntries ||
+    removed.some(({ submission, entries }) => entries === 'deleted' && !moved.includes(submission))
   const cancel = () => useMarking.setState({ updateQuestion: null })
 
   function move(submission: Submission, isMoved: boolean): void {
@@ -77,7 +78,7 @@ interface RemovedProps {
   onMove(isMoved: boolean): void
 }
 
-function Removed({ row: { submission, sheet, hasEntries, partner }, isMoved, onMove }: RemovedProps) {
+function Removed({ row: { submission, sheet, entries, partner }, isMoved, onMove }: RemovedProps) {
   const texts = useTexts(markingTexts)
 
   function describe({ row, name, id, otherIds }: Submission): string {
@@ -88,7 +89,7 @@ function Removed({ row: { submission, sheet, hasEntries, partner }, isMoved, onM
   return (
     <li>
       <strong>{describe(submission)}</strong>
-      <p>{isMoved ? texts.entriesMoved : hasEntries ? texts.entriesDeleted : texts.nothingEntered}</p>
+      <p>{isMoved ? texts.entriesMoved : texts.removedEntries[entries]}</p>
       {partner && (
         <Checkbox
           className={css.inline}

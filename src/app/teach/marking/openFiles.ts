@@ -27,7 +27,10 @@ export function openFolder(files: readonly File[]): Promise<void> {
 
 /** Updates the open class with a newer file, or adds Moodle's other download to it. The marking is kept. */
 export function updateFromFiles(files: readonly File[]): Promise<void> {
-  return attempt(async (signal) => prepareToAdd(await toClassSource(files), signal))
+  return attempt(async (signal) => {
+    if (await findSavedMarking(files)) throw new InputError(texts.markingAsUpdate)
+    return prepareToAdd(await toClassSource(files), signal)
+  })
 }
 
 export function updateFromFolder(files: readonly File[]): Promise<void> {
@@ -66,8 +69,12 @@ async function readFolder(files: readonly File[]): Promise<ClassSource> {
   return { folder: await loadFolder(name, entries) }
 }
 
+async function findSavedMarking(files: readonly File[]): Promise<File | undefined> {
+  return files[(await Promise.all(files.map(readStart))).findIndex(isMarkingFile)]
+}
+
 async function prepareToOpen(inputs: readonly File[]): Promise<Action> {
-  const saved = inputs[(await Promise.all(inputs.map(readStart))).findIndex(isMarkingFile)]
+  const saved = await findSavedMarking(inputs)
   if (saved && inputs.length > 1) throw new InputError(texts.tooManyInputs)
   if (saved) return prepareToReplace(readMarkingFile(await readWhole(saved, MAX_MARKING_FILE_BYTES)))
   return prepareToReplace(startWork(await toClassSource(inputs)))

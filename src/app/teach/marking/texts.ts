@@ -60,9 +60,12 @@ const en = {
   columnsGone: (columns: string) =>
     `The new file lacks columns that you chose: ${columns}. If you update, check how it was read, and choose again.`,
   rowsGone: (count: number) => `${count} ${enFormat.plural(count, 'row was', 'rows were')} not found in the new file:`,
-  entriesDeleted: 'Your entries in this row will be deleted.',
+  removedEntries: {
+    none: 'You entered nothing in this row.',
+    kept: 'Your entries are kept, since this student has another row.',
+    deleted: 'Your entries in this row will be deleted.',
+  },
   entriesMoved: 'Your entries in this row will be moved.',
-  nothingEntered: 'You entered nothing in this row.',
   moveEntries: (student: string) => `Move my entries to ${student}, who has the same answers`,
   strayEntries: 'What you entered while the file was read with other columns belongs to no row, and will be deleted.',
   update: 'Update',
@@ -191,9 +194,12 @@ const fr: typeof en = {
     `Il manque au nouveau fichier des colonnes que vous aviez choisies : ${columns}. Si vous actualisez, vérifiez la lecture du fichier et refaites votre choix.`,
   rowsGone: (count) =>
     `${count} ${frFormat.plural(count, 'ligne est introuvable', 'lignes sont introuvables')} dans le nouveau fichier :`,
-  entriesDeleted: 'Vos saisies dans cette ligne seront supprimées.',
+  removedEntries: {
+    none: 'Vous n’avez rien saisi dans cette ligne.',
+    kept: 'Vos saisies sont conservées, car cet étudiant a une autre ligne.',
+    deleted: 'Vos saisies dans cette ligne seront supprimées.',
+  },
   entriesMoved: 'Vos saisies dans cette ligne seront reportées.',
-  nothingEntered: 'Vous n’avez rien saisi dans cette ligne.',
   moveEntries: (student) => `Reporter mes saisies sur ${student}, qui a les mêmes réponses`,
   strayEntries:
     'Ce que vous avez saisi quand le fichier était lu avec d’autres colonnes ne correspond à aucune ligne, et sera supprimé.',
