@@ -205,7 +205,7 @@ function longestKeptMs({ components, connections }: Design): number {
   const times = all.map(({ at, write, keptMs }) => {
     const database = find(at)
     const isWritten = all.some((other) => other.at === at && other.write)
-    if (database.kind !== 'database' || write || keptMs === 0 || !isWritten) return 0
+    if (database.kind !== 'database' || write || !isWritten) return 0
     return keptMs + (database.replicas > 1 ? (database.lagMs ?? 0) : 0)
   })
   return Math.max(0, ...times)

@@ -27,8 +27,7 @@ test('no tick remains where the TTLs exceed the limit, and only those designs ar
     const random = randomStream(seed, 'lucky caches')
     const caches = drawCaches(random)
     const { edgeMs = 0, outerMs = 0, innerMs = 0, lagMs = 0, staleMs, written } = caches
-    const ttlsMs = edgeMs + outerMs + innerMs
-    const exceeds = written === 'db' && ttlsMs > 0 && ttlsMs + lagMs > staleMs
+    const exceeds = written === 'db' && edgeMs + outerMs + innerMs + lagMs > staleMs
     const design = cachedDesign(caches, random.chance(50) ? [{ kind: 'success' }] : [])
     const [claim] = (await simulate({ design, seed, until: '6s' })).report.claims
     const verdict = claim?.untested ? 'untested' : claim?.verdict
@@ -48,6 +47,16 @@ test('no tick remains where the TTLs exceed the limit, and only those designs ar
   expect([...seen]).toEqual(expect.arrayContaining(['true untested', 'true violated', 'false held']))
 })
 
+test.each([
+  ['exceeds the limit gets no tick', { staleMs: 199 }, true],
+  ['is at the limit keeps its tick', { staleMs: 200 }, false],
+  ['has no write to follow changes no verdict', { staleMs: 0, written: 'log' }, false],
+] as const)('without a cache, a lag that %s', async (_, settings, isUntested) => {
+  const design = cachedDesign({ ...LUCKY, outerMs: undefined, lagMs: 200, ...settings })
+  const [claim] = (await simulate({ design, until: '6s' })).report.claims
+  expect([claim?.verdict, Boolean(claim?.untested)]).toEqual(['held', isUntested])
+})
+
 describe('the reason', () => {
   test.each([
     [
@@ -61,6 +70,10 @@ describe('the reason', () => {
     [{}, 'A write invalidates no entry of outer'],
     [{ staleMs: 1 }, 'A write invalidates no entry of outer'],
     [{ lagMs: 200, staleMs: 200 }, 'Reduce that lag first.'],
+    [
+      { outerMs: undefined, lagMs: 200, staleMs: 100 },
+      `A standby of db answers reads with a lag of 200 ms, but the objective allows 100 ms of staleness, so ${MATTER_OF_TIME}. Make the replication synchronous`,
+    ],
   ])('for %j says “%s”', (settings, says) => {
     expect(reasonFor(cachedDesign({ ...LUCKY, ...settings }))).toContain(says)
   })

@@ -63,12 +63,19 @@ function databasesIn({ components }: Design, arrivals: readonly Arrival[]): Data
   return components.filter((one) => one.kind === 'database').filter(({ id }) => arrivals.some(({ at }) => at === id))
 }
 
+/** How far a database's standbys are behind its primary. */
+export const lagOf = ({ replicas, lagMs = 0 }: Database): number => (replicas > 1 ? lagMs : 0)
+
+/** Returns the databases that get both reads and writes. */
+export function changingDatabasesOf(design: Design): Database[] {
+  const arrivals = allArrivals(design)
+  const gets = ({ id }: Database, isWrite: boolean) => arrivals.some(({ at, write }) => at === id && write === isWrite)
+  return databasesIn(design, arrivals).filter((database) => gets(database, true) && gets(database, false))
+}
+
 export function changingReadsOf(design: Design): ChangingRead[] {
   const arrivals = allArrivals(design)
-  const written = databasesIn(
-    design,
-    arrivals.filter(({ write }) => write),
-  )
+  const written = changingDatabasesOf(design)
   const known = new Map<string, ChangingRead[]>()
 
   function readsFor(served: Arrival): ChangingRead[] {
@@ -86,7 +93,7 @@ export function changingReadsOf(design: Design): ChangingRead[] {
     const ownMs = cache.ttlMs + (cache.kind === 'cdn' ? (cache.staleIfErrorMs ?? 0) : 0)
     const depth = 1 + Math.max(0, ...inner.map((one) => one.depth))
     const keptMs = ownMs + Math.max(0, ...inner.map((one) => one.keptMs))
-    const lagMs = Math.max(...databases.map((database) => (database.replicas > 1 ? (database.lagMs ?? 0) : 0)))
+    const lagMs = Math.max(...databases.map(lagOf))
     const behind = stalestOf([{ caches: [], lagMs }, ...inner.map((one) => one.stalest)]) as Chain
     const stalest = { ...behind, caches: [cache, ...behind.caches] }
     return [{ ...read, databases, depth, keptMs, lagMs, stalest }]

@@ -61,7 +61,7 @@ export function objectivesById({ objectives }: Design): ReadonlyMap<string, Obje
   return byId
 }
 
-/** The objectives that cannot hold, because the caches keep their entries for longer than they allow. */
+/** The objectives that cannot hold, because TTLs and lags add up to more than they allow. */
 export function outlastedIds(design: Design): string[] {
   return [...objectivesById(design)].flatMap(([id, objective]) => (isOutlasted(design, objective) ? id : []))
 }

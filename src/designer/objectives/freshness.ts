@@ -1,12 +1,14 @@
-// What the settings alone say about `fresh-reads`: whether the caches can meet it, and with which TTLs.
+// What the settings alone say about `fresh-reads`: whether the caches and the standbys can meet it, and with which TTLs.
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { inBoth, joinPhrases, joinSentences } from '../../text/sentences.ts'
 import { nameComponents } from '../causes/componentNames.ts'
-import type { Client, Design, Objective } from '../design.ts'
+import type { Client, Database, Design, Objective } from '../design.ts'
 import {
   type Chain,
   type ChangingRead,
+  changingDatabasesOf,
   changingReadsOf,
+  lagOf,
   stalenessOfChain,
   stalestOf,
   worstStalenessMs,
@@ -24,6 +26,11 @@ function findLongChain(design: Design, staleMs: number): Chain | undefined {
   return chain && stalenessOfChain(chain) > staleMs ? chain : undefined
 }
 
+/** Reads go to any replica, so a lag can exceed the limit without the help of a cache. */
+function findLongLag(design: Design, staleMs: number): Database | undefined {
+  return changingDatabasesOf(withoutIdleRoutes(design)).find((database) => lagOf(database) > staleMs)
+}
+
 /** A design without any traffic is there for manual requests, which can take every route. */
 function withoutIdleRoutes(design: Design): Design {
   if (clientsOf(design).every(({ rate }) => rate === 0)) return design
@@ -35,9 +42,10 @@ function withoutIdleRoutes(design: Design): Design {
   return { ...design, components }
 }
 
-/** True if the caches keep their entries for longer than the objective allows, so that only luck lets a run meet it. */
+/** True if TTLs and lags add up to more than the objective allows, so that only luck lets a run meet it. */
 export function isOutlasted(design: Design, objective: Objective): boolean {
-  return objective.kind === 'fresh-reads' && findLongChain(design, objective.staleMs) !== undefined
+  if (objective.kind !== 'fresh-reads') return false
+  return Boolean(findLongChain(design, objective.staleMs) ?? findLongLag(design, objective.staleMs))
 }
 
 /** True if an entry may exceed the limit, counting outages and slow calls. No run shows that until it is longer than the limit. */
@@ -81,7 +89,10 @@ export function describeOutlasted(design: Design, objective: Objective): Localiz
   if (objective.kind !== 'fresh-reads') return undefined
   const { staleMs } = objective
   const chain = findLongChain(design, staleMs)
-  if (!chain) return undefined
+  if (!chain) {
+    const database = findLongLag(design, staleMs)
+    return database && nameComponents(describeLongLag(database, staleMs), design)
+  }
   const shorter = findShorterTtl(design, staleMs)
   const advice = shorter ? adviseTtl(shorter) : obstacleToFreshReads(design, staleMs)
   return nameComponents(joinSentences([describeLongChain(chain, staleMs), advice]), design)
@@ -89,7 +100,7 @@ export function describeOutlasted(design: Design, objective: Objective): Localiz
 
 function describeLongChain(chain: Chain, staleMs: number): LocalizedText {
   const [outer, ...inner] = chain.caches.map(({ id }) => `@${id}`)
-  const [kept, limit] = [formatMs(stalenessOfChain(chain)), formatMs(staleMs)]
+  const kept = formatMs(stalenessOfChain(chain))
   const parts = joinPhrases([
     ...inner.map((cache) => ({ en: `the TTL of ${cache}`, fr: `le TTL de ${cache}` })),
     chain.lagMs > 0 && { en: 'the lag of a standby', fr: 'le retard d’un réplica de secours' },
@@ -100,6 +111,24 @@ function describeLongChain(chain: Chain, staleMs: number): LocalizedText {
         fr: `En comptant ${parts.fr}, une entrée de ${outer} peut avoir ${kept.fr} de retard`,
       }
     : { en: `An entry stays in ${outer} for ${kept.en}`, fr: `Une entrée reste ${kept.fr} dans ${outer}` }
+  return exceedsLimit(fact, staleMs)
+}
+
+function describeLongLag(database: Database, staleMs: number): LocalizedText {
+  const lag = formatMs(lagOf(database))
+  const fact = {
+    en: `A standby of @${database.id} answers reads with a lag of ${lag.en}`,
+    fr: `Un réplica de secours de @${database.id} répond aux lectures avec un décalage de ${lag.fr}`,
+  }
+  const advice = {
+    en: 'Make the replication synchronous, or allow more staleness than that lag.',
+    fr: 'Rendez la réplication synchrone, ou tolérez un retard supérieur à ce décalage.',
+  }
+  return joinSentences([exceedsLimit(fact, staleMs), advice])
+}
+
+function exceedsLimit(fact: LocalizedText, staleMs: number): LocalizedText {
+  const limit = formatMs(staleMs)
   return {
     en: `${fact.en}, but the objective allows ${limit.en} of staleness, so a stale read is only a matter of time.`,
     fr: `${fact.fr}, alors que l’objectif tolère ${limit.fr} de retard\u00a0: une lecture périmée finira donc par se produire.`,

@@ -7,7 +7,7 @@ import { joinSentences } from '../../text/sentences.ts'
 import { type Case, requiredCasesOf, untestedIds, type WeakPoints } from '../weakPoints.ts'
 
 /**
- * Says why the caches rule out an objective that the run without faults happens not to miss. That is about the design, so a
+ * Says why the caches or a standby's lag rule out an objective that the run without faults happens not to miss. That is about the design, so a
  * table says it once, and no cell does.
  */
 export function describeLuckyCaches(design: Design, normal: Pick<Case, 'verdicts'>): LocalizedText[] {
