@@ -418,6 +418,7 @@ test('a cache that outlasts its objective gets no tick, and its cure no arrow @e
   await expect(panel.getByRole('button', { name: /objectives met/ })).toHaveCount(0)
 
   await dropFile(page, 'stale.json', cached(2))
+  await expect(panel).toBeHidden()
   await showTab(page, 'Weak points')
   // Only a full table is compared.
   await expect(panel).toContainText('The headroom is only measured')
