@@ -20,8 +20,8 @@ function raftArrows({ checkQuorum, heartbeatInterval }: Settings): ArrowWords {
     'preCandidate -> preCandidate': retry,
     'preCandidate -> candidate': { en: 'a majority would vote for it', fr: 'une majorité voterait pour lui' },
     'preCandidate -> follower': {
-      en: 'votes, or sees current leader or newer term',
-      fr: 'vote, ou voit le leader actuel ou un mandat plus récent',
+      en: 'grants a vote, or sees current leader or newer term',
+      fr: 'il vote, ou voit le leader actuel ou un mandat plus récent',
     },
     'candidate -> candidate': retry,
     'candidate -> preCandidate': retry,

@@ -3,7 +3,7 @@ import { decidedGuard, type Instances } from '../../../pattern-api/role.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import { type KeyValues, keyMachine } from '../protocol/keyMachine.ts'
 
-const MISMATCH = { en: 'a different request: error 422', fr: 'autre requête : erreur 422' }
+const MISMATCH = { en: 'same key, different request: error 422', fr: 'même clé, autre requête : erreur 422' }
 
 export const keyInstances: Instances = {
   title: { en: 'Key', fr: 'Clé' },

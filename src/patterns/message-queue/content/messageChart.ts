@@ -37,7 +37,7 @@ export const messageInstances: Instances = {
       fr: 'livré à un worker, sans attendre d’ack',
     },
     'visible -> deleted: delete': {
-      en: 'a late ack is accepted, until it is redelivered',
+      en: 'a late ack, before any redelivery, is accepted',
       fr: 'ack tardif, avant toute relivraison : accepté',
     },
     'hidden -> visible: expire': { en: 'the visibility timeout expires', fr: 'le délai de visibilité expire' },

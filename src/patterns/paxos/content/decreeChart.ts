@@ -29,7 +29,7 @@ export const decreeInstances: Instances = {
       en: 'Prepare: promises to refuse lower ballots',
       fr: 'Prepare : promet de refuser les scrutins inférieurs',
     },
-    'idle -> accepted': { en: 'Accept before any Prepare', fr: 'Accept avant tout Prepare' },
+    'idle -> accepted': { en: 'Accept before any Prepare', fr: 'Accept sans Prepare reçu' },
     'promised -> promised: [higherBallot]': {
       en: 'higher Prepare: raises its promise',
       fr: 'Prepare supérieur : relève sa promesse',
@@ -41,8 +41,8 @@ export const decreeInstances: Instances = {
       fr: 'Prepare supérieur : promet, et signale sa valeur',
     },
     'accepted -> accepted: [laterProposal]': {
-      en: 'later Accept: accepts its value',
-      fr: 'Accept plus récent : accepte sa valeur',
+      en: 'later Accept: accepts the value',
+      fr: 'Accept plus récent : accepte la valeur',
     },
     'accepted -> accepted: [lowerBallot]': REFUSES,
   }),

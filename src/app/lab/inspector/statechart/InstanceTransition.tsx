@@ -39,6 +39,12 @@ export function InstanceTransition(props: Props) {
   const target = state === null ? details.noState[kind === 'forgotten' ? 'forgotten' : 'crashed'] : titleOf(state)
   const stays = previous === state && arrows.every(({ transitions }) => transitions.every(({ reenters }) => !reenters))
   const sources = [...earlier.map((move) => move.previous), stays ? null : previous].filter((source) => source !== null)
+  // A state's name alone would read as something that has just happened, such as "accepted" on a Prepare.
+  function describeChange(): string {
+    if (kind === 'started') return details.startsIn(target)
+    if (kind === 'moved' && sources.length === 0) return details.staysIn(target)
+    return sources.map(titleOf).reduceRight((rest, source) => details.change(source, rest), target)
+  }
   const trigger = isOwnCause(props, cause)
     ? describeTrigger(cause, actionsOf(spec, role), pattern.messages, wording)
     : ''
@@ -47,7 +53,7 @@ export function InstanceTransition(props: Props) {
       captionOf={props.hasCaption ? spec.id : undefined}
       t={t}
       cause={cause}
-      change={sources.map(titleOf).reduceRight((rest, source) => details.change(source, rest), target)}
+      change={describeChange()}
       words={arrows.map(labeller.words)}
       explanation={kind === 'recovered' ? details.recovered : trigger}
     />
