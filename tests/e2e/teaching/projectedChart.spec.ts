@@ -77,6 +77,31 @@ test('a worker crashes and its message becomes visible again, on one screen', as
   await expect(slide.marked).toHaveAccessibleName(/^Worker 1, /)
 })
 
+test('a status with two buttons stays legible beside a chart', async ({ page }) => {
+  const { current, node, choose } = await projectRun(page, 'message-queue?situation=your-turn&at=1400ms')
+  await choose(node(/^Queue, /), STATECHART)
+  await expect(current).toBeVisible()
+  await choose(node(/^Worker 1, /), /^Crash/)
+  const status = page.locator('[data-level]').filter({ has: page.getByRole('button', { name: /^Try without/ }) })
+  const sizeOf = (card: Element) => Number.parseFloat(getComputedStyle(card).fontSize) * card.currentCSSZoom
+  await expect.poll(() => status.evaluate(sizeOf)).toBeGreaterThan(14)
+})
+
+test('a loop is told as one, and the node’s mark hides neither its name nor its crash', async ({ page }) => {
+  const { told, marked, node, choose } = await projectRun(page, 'paxos?situation=two-proposals&at=600ms')
+  const acceptor = node(/^Acceptor 2, /)
+  await choose(acceptor, STATECHART)
+  await expect(told).toContainText(/stays “accepted”.*on Prepare from/)
+  const badge = await marked.locator('[data-chart-mark] > circle').boundingBox()
+  const name = await page.getByRole('main').getByRole('img').getByText('Acceptor 2', { exact: true }).boundingBox()
+  expect(badge && badge.x + badge.width).toBeLessThan(name?.x ?? 0)
+  const ring = marked.locator('[data-chart-mark] > rect')
+  await expect(ring.first()).toBeVisible()
+  await choose(acceptor, /^Crash/)
+  await expect(marked).toHaveAttribute('data-status', 'crashed')
+  await expect(ring).toHaveCount(0)
+})
+
 test('closing a chart returns to the same instant, and then to the same step', async ({ page }) => {
   const { chart, current, node } = slideOf(page)
   const headline = page.getByRole('banner')

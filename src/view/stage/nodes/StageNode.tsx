@@ -78,8 +78,8 @@ export function StageNode(props: StageNodeProps) {
           <title>{ICON_TITLES.timer[lang]}</title>
         </rect>
       )}
+      {charted && <ChartMark outline={outsetRect(9 * ringScale)} />}
       <g className={styles.marks} data-marks="true" />
-      {charted && <ChartMark {...outsetRect(9 * ringScale)} />}
       <Name node={node} />
       {marked && (
         <g>

@@ -94,7 +94,9 @@ export function PictureLayer({ name, drawn, controls, context }: Props) {
                 {...buttonProps({ kind: 'node', id })}
               >
                 <rect className={css.outline} {...outlineOf(box, 4)} />
-                {chartedNodes?.includes(id) && <ChartMark {...outlineOf(box, 1)} />}
+                {chartedNodes?.includes(id) && (
+                  <ChartMark outline={outlineOf(box, 1)} hasRing={!node || node.status === 'up'} />
+                )}
                 {box.labels?.map((label) => (
                   <rect key={`${label.x} ${label.y}`} className={css.label} {...outlineOf(label, 2)} />
                 ))}
