@@ -5,7 +5,7 @@ import { describeStop } from '../runs/grading/describeStop.ts'
 import { loadRunnablePattern } from '../runs/runnablePattern.ts'
 import { accountIn } from '../runs/why/account.ts'
 import type { Span } from '../sim/check/randomInterventions.ts'
-import type { Coverage } from '../sim/coverage.ts'
+import { addCoverage, type Coverage } from '../sim/coverage.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import { isFault } from '../sim/interventionCategory.ts'
 import { checkInterventions } from '../sim/interventions/validation/checkInterventions.ts'
@@ -54,6 +54,8 @@ export interface AttemptResult {
    */
   readonly nearMissActors: ReadonlySet<string>
   readonly coverage: Coverage
+  /** The transitions of the instances that hold their node's whole protocol, such as a coordinator's transactions. */
+  readonly instanceCoverage: Coverage
 }
 
 /** An attempt is abandoned after this many trace events, so that one message storm cannot stall the search. */
@@ -118,7 +120,20 @@ export async function runAttempt({ rules, ...target }: Attempt): Promise<Attempt
     triggers,
     nearMissActors,
     coverage: simulation.coverage(),
+    instanceCoverage: findInstanceCoverage(pattern, simulation),
   }
+}
+
+function findInstanceCoverage({ roles }: Pattern, { trace, topology }: Simulation): Coverage {
+  const nodes = topology.nodes.filter(({ role }) => roles[role]?.instances?.standsAlone)
+  const rolesByNode = new Map(nodes.map(({ id, role }) => [id, role]))
+  let coverage: Coverage = {}
+  for (const { instances = [] } of nodes.length > 0 ? trace : [])
+    for (const { node, step, t } of instances) {
+      const role = rolesByNode.get(node)
+      if (role) coverage = addCoverage(coverage, role, step.transitions, t)
+    }
+  return coverage
 }
 
 /** An error in a learner's program or in a draft is as much a counterexample as a violation is. So is a program's message storm. */

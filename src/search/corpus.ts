@@ -1,5 +1,6 @@
 // The tactics (see tactic.ts) that a search has found useful so far. As in coverage-guided fuzzing, a tactic joins the
 // corpus if its run did something new, and tactics whose runs did something rare are the most likely to be mutated.
+import type { Coverage } from '../sim/coverage.ts'
 import { pick, type Random } from '../sim/random.ts'
 import type { AttemptResult } from './attempt.ts'
 import type { Tactic } from './tactic.ts'
@@ -89,9 +90,12 @@ function tournament<T>(random: Random, candidates: readonly T[], score: (candida
  * A run's features are the transitions that it took and the order of magnitude of each trigger's count, so that ten
  * elections differ from one.
  */
-function featuresOf({ coverage, triggers }: AttemptResult): string[] {
+function featuresOf({ coverage, instanceCoverage, triggers }: AttemptResult): string[] {
+  const listTransitions = (taken: Coverage, kind: string) =>
+    Object.entries(taken).flatMap(([role, times]) => Object.keys(times).map((id) => `${role} ${kind} #${id}`))
   return [
-    ...Object.entries(coverage).flatMap(([role, firstTimes]) => Object.keys(firstTimes).map((id) => `${role} #${id}`)),
+    ...listTransitions(coverage, 'node'),
+    ...listTransitions(instanceCoverage, 'instance'),
     ...[...triggers].map(([name, count]) => `${name} ×${bitLength(count)}`),
   ]
 }
