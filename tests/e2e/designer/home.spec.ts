@@ -119,6 +119,7 @@ test('a copy from an import or from one’s own link never replaces its original
 
   await goHome(page)
   await importProd(page)
+  await expect(page).toHaveURL(/#\/design\?/)
   await page.reload()
   await rename(page, 'From the file')
   await goHome(page)

@@ -104,7 +104,7 @@ test('dropping a fault script adds its lines to the open run, as one undo step',
   await expect(lab.marker('heal at 9s')).toBeVisible()
 
   await drop('faults.txt', 'crash n1 at 2s\ncrash n42 at 3s')
-  await expect(lab.notices.getByRole('alert')).toHaveText(/^Line 2: There is no node “n42”/)
+  await expect(lab.notices.getByRole('alert')).toHaveText(/^faults\.txt: Line 2: There is no node “n42”/)
   await expect(lab.marker('crash n1 at 2s')).toHaveCount(0)
 })
 
