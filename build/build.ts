@@ -34,7 +34,7 @@ if (staleTargets.length > 0) console.error('Building Faultline, which can take a
 await Promise.all(staleTargets.map(buildTarget))
 
 if (process.argv.includes('--zip') && !existsSync(zipFile)) {
-  writeFileSync(zipFile, zipSite(join(root, 'dist')))
+  writeFileSync(zipFile, await zipSite(join(root, 'dist')))
   reportDone(`Packed the web app as ${SITE_ZIP}`)
 }
 

@@ -60,7 +60,7 @@ export const LAYERS: readonly Layer[] = [
   },
   {
     path: 'cli/',
-    packages: ['node:*', 'fflate', '@napi-rs/canvas'],
+    packages: ['node:*', '@zip.js/zip.js', '@napi-rs/canvas'],
     avoids: [...PATTERN_CODE, 'worker/', 'view/'],
     except: ['view/picture/designImage.ts', 'view/picture/svgFile.ts'],
   },

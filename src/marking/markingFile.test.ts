@@ -1,4 +1,3 @@
-import { strToU8 } from 'fflate'
 import { expect, test } from 'vitest'
 import { decodeText } from '../runs/files/decodeText.ts'
 import { isMarkingFile } from '../runs/files/isMarkingFile.ts'
@@ -34,8 +33,8 @@ const WORK: MarkingWork = {
 }
 
 test.each([
-  ['of version 1', strToU8(SAVED)],
-  ['that was just written', strToU8(writeMarkingFile(WORK))],
+  ['of version 1', Buffer.from(SAVED)],
+  ['that was just written', Buffer.from(writeMarkingFile(WORK))],
   ['that an editor saved in UTF-16', Buffer.from(`\uFEFF${SAVED}`, 'utf16le')],
 ])('opens a file %s', (_, bytes) => {
   expect(isMarkingFile(bytes)).toBe(true)
@@ -43,7 +42,9 @@ test.each([
 })
 
 test('a former version’s table in UTF-16 gains its byte order mark', () => {
-  const { source } = readMarkingFile(strToU8(SAVED.replace('AOn/', Buffer.from('Ann', 'utf16le').toString('base64'))))
+  const { source } = readMarkingFile(
+    Buffer.from(SAVED.replace('AOn/', Buffer.from('Ann', 'utf16le').toString('base64'))),
+  )
   expect(decodeText(source.table?.bytes ?? new Uint8Array())).toEqual({ text: 'Ann' })
 })
 
@@ -53,8 +54,8 @@ test.each([
   [SAVED.replace('"1,5"', '1.5'), 'damaged or incomplete'],
   [SAVED.replace('AOn/', '???'), 'damaged or incomplete'],
 ])('refuses a file that it cannot read in full (%#)', (text, message) => {
-  expect(isMarkingFile(strToU8(text))).toBe(true)
-  expect(() => readMarkingFile(strToU8(text))).toThrow(message)
+  expect(isMarkingFile(Buffer.from(text))).toBe(true)
+  expect(() => readMarkingFile(Buffer.from(text))).toThrow(message)
 })
 
 test('keeps what the entries were based on, a replaced grade, a damaged file, and the teacher’s two ticks', () => {
@@ -62,5 +63,5 @@ test('keeps what the entries were based on, a replaced grade, a damaged file, an
   const adjustments = { 'participant 7': { points: { explanation: '1' }, comment: '', bases, replacedGrade: '15.00' } }
   const source = { folder: { name: 'class', files: [{ path: 'a.txt', bytes: null, isDamaged: true as const }] } }
   const work = { ...WORK, source, adjustments, missingAsZero: false, choice: { noAttachments: true, ids: ['B'] } }
-  expect(readMarkingFile(strToU8(writeMarkingFile(work)))).toEqual(work)
+  expect(readMarkingFile(Buffer.from(writeMarkingFile(work)))).toEqual(work)
 })

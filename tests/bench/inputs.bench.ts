@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
+import { buildArchive, readArchive } from '../tools/archive.ts'
 import { buildWorkbook } from '../tools/workbook.ts'
 import type { BenchResult, Options } from './run.ts'
 
@@ -27,13 +27,13 @@ function buildTable(students: number): string {
 /** Each student attaches a ZIP archive of 1 MB, with a program and a PDF. */
 function buildSubmissions(students: number): Uint8Array {
   const program = readFileSync('tests/exercises/answers/token-bucket/solution.js')
-  const work = zipSync({ 'token-bucket.js': program, 'report.pdf': randomBytes(1_000_000) })
+  const work = buildArchive({ 'token-bucket.js': program, 'report.pdf': randomBytes(1_000_000) })
   const files = Array.from({ length: students }, (_, n) => [`Student_${n}_assignsubmission_file/work.zip`, work])
-  return zipSync(Object.fromEntries(files), { level: 0 })
+  return buildArchive(Object.fromEntries(files), 'store')
 }
 
 function buildStyledWorkbook(): Uint8Array {
-  const files = unzipSync(
+  const files = readArchive(
     buildWorkbook({ Answers: [['Name', 'Link'], ...['Ada', 'Bob', 'Cy'].map((name) => [name, LINK])] }),
   )
   const path = 'xl/worksheets/sheet0.xml'
@@ -41,9 +41,9 @@ function buildStyledWorkbook(): Uint8Array {
     const row = index + 5
     return `<row r="${row}"><c r="A${row}" s="1"/><c r="B${row}" s="1"/><c r="C${row}" s="1"/></row>`
   })
-  return zipSync({
+  return buildArchive({
     ...files,
-    [path]: strToU8(strFromU8(files[path] ?? new Uint8Array()).replace('</sheetData>', `${rows}$&`)),
+    [path]: String(files[path]).replace('</sheetData>', `${rows}$&`),
   })
 }
 

@@ -1,7 +1,8 @@
 // Writes a class as the files that a teacher receives. Each format lists the students in the order of the rows.
 import { csvFormatRows } from 'd3-dsv'
 import { type ClassSource, toClassSource } from '../../src/marking/reading/classSource.ts'
-import { buildArchive, buildWorkbook, type Cell, toInputFile } from '../tools/workbook.ts'
+import { buildArchive } from '../tools/archive.ts'
+import { buildWorkbook, type Cell, toInputFile } from '../tools/workbook.ts'
 import type { Class, Entry, Row } from './randomClass.ts'
 
 export type Files = Readonly<Record<string, string | Uint8Array>>

@@ -9,7 +9,8 @@ import { toClassSource } from '../../src/marking/reading/classSource.ts'
 import type { Student } from '../../src/marking/student.ts'
 import { adjustmentOf, changeAdjustment, enterForStudent } from '../../src/marking/studentAdjustment.ts'
 import { applyUpdate, listLosses, needsConsent, prepareUpdate } from '../../src/marking/update/classUpdate.ts'
-import { buildArchive, buildWorkbook, toInputFile } from '../tools/workbook.ts'
+import { buildArchive } from '../tools/archive.ts'
+import { buildWorkbook, toInputFile } from '../tools/workbook.ts'
 import { markSource, markSubmissions } from './markSource.ts'
 
 const [ITEM, OTHER_ITEM] = ['leader-election/two-leaders', 'leader-election/tenth-term']

@@ -4,10 +4,10 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
-import { unzipSync } from 'fflate'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import manifest from '../../package.json' with { type: 'json' }
 import { runCommand } from '../../src/cli/testing.ts'
+import { readArchive } from '../tools/archive.ts'
 import { buildProject } from '../tools/build.ts'
 
 const root = join(import.meta.dirname, '../..')
@@ -102,7 +102,7 @@ test('`npx faultline` serves the page', async () => {
 test('`npx faultline --zip` writes the same site as the build, of which the package holds no archive', () => {
   // A checksum of each file, because comparing megabytes would be slow.
   const unzip = (path: string) =>
-    Object.fromEntries(Object.entries(unzipSync(readFileSync(path))).map(([name, bytes]) => [name, crc32(bytes)]))
+    Object.fromEntries(Object.entries(readArchive(readFileSync(path))).map(([name, bytes]) => [name, crc32(bytes)]))
   const { status, err } = run('npx', ['faultline', '--zip', 'site.zip'])
   expect([status, err]).toEqual([0, expect.stringMatching(/^The web app is in “site\.zip” \(\d+ MB\)/)])
   const files = unzip(join(folder, 'site.zip'))

@@ -1,5 +1,5 @@
 // Builds small Excel workbooks for tests, with shared strings and hyperlinks stored as Excel stores them.
-import { strToU8, zipSync } from 'fflate'
+import { buildArchive } from './archive.ts'
 
 /** `number` is written as it is, with an optional number format. `hyperlink` is a link behind the text, and `formula` a formula that displays it. */
 export type Cell =
@@ -42,10 +42,6 @@ function buildStyles(formats: readonly string[]): string {
   const codes = formats.map((code, index) => `<numFmt numFmtId="${164 + index}" formatCode="${escapeXml(code)}"/>`)
   const styles = formats.map((_, index) => `<xf numFmtId="${164 + index}"/>`)
   return `<styleSheet ${NAMESPACES}><numFmts>${codes.join('')}</numFmts><cellXfs><xf numFmtId="0"/>${styles.join('')}</cellXfs></styleSheet>`
-}
-
-export function buildArchive(files: Readonly<Record<string, string>>): Uint8Array {
-  return zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)])))
 }
 
 export function toInputFile(name: string, content: Uint8Array | string): File {

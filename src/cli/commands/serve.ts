@@ -45,7 +45,7 @@ export async function servePage(args: readonly string[], io: Io, folder: string)
 
 async function writeZip(path: string, io: Io, folder: string): Promise<number> {
   reserveOutputs({ zip: path }, io)
-  const archive = zipSite(folder)
+  const archive = await zipSite(folder)
   await writeOutput(path, [archive], io)
   const name = quote(path)
   const size = Math.ceil(archive.length / BYTES_PER_MB)

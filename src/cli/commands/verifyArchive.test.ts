@@ -3,7 +3,7 @@
 import { csvFormatRows, csvParse } from 'd3-dsv'
 import { describe, expect, test } from 'vitest'
 import { readAnswer } from '../../../tests/exercises/answers.ts'
-import { buildArchive } from '../../../tests/tools/workbook.ts'
+import { buildArchive } from '../../../tests/tools/archive.ts'
 import { runCommand } from '../testing.ts'
 import type { VerifyReport } from './verify.ts'
 

@@ -1,7 +1,7 @@
 // Tests `verify --id`, and what is said without it about rows that may be one student's.
 import { csvFormatRows, csvParse, csvParseRows } from 'd3-dsv'
 import { expect, test } from 'vitest'
-import { buildArchive } from '../../../tests/tools/workbook.ts'
+import { buildArchive } from '../../../tests/tools/archive.ts'
 import { runCommand } from '../testing.ts'
 import type { VerifyReport } from './verify.ts'
 

@@ -1,7 +1,8 @@
 // Tests what `verify` does with the answers that it does not find.
 import { csvFormatRows, csvParse } from 'd3-dsv'
 import { expect, test } from 'vitest'
-import { buildArchive, buildWorkbook } from '../../../tests/tools/workbook.ts'
+import { buildArchive } from '../../../tests/tools/archive.ts'
+import { buildWorkbook } from '../../../tests/tools/workbook.ts'
 import { runCommand } from '../testing.ts'
 import type { VerifyReport } from './verify.ts'
 

@@ -1,7 +1,7 @@
 // Tests the marks that depend on more than one link: a student's other rows, and what the table cannot settle.
 import { csvFormatRows, csvParse } from 'd3-dsv'
 import { expect, test } from 'vitest'
-import { buildArchive } from '../../../tests/tools/workbook.ts'
+import { buildArchive } from '../../../tests/tools/archive.ts'
 import { findLinks } from '../../runs/links/findLinks.ts'
 import { runCommand } from '../testing.ts'
 import type { VerifyReport } from './verify.ts'

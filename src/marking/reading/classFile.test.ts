@@ -1,6 +1,6 @@
-import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
-import { buildArchive, buildWorkbook, type Cell } from '../../../tests/tools/workbook.ts'
+import { buildArchive, readArchive } from '../../../tests/tools/archive.ts'
+import { buildWorkbook, type Cell } from '../../../tests/tools/workbook.ts'
 import { findLinks } from '../../runs/links/findLinks.ts'
 import { type FileChoice, readClassFile } from './classFile.ts'
 
@@ -55,7 +55,7 @@ describe('a workbook', () => {
   })
 
   test('with a stray value in its last cell is read, with a warning', async () => {
-    const files = unzipSync(
+    const files = readArchive(
       buildWorkbook({
         Answers: [
           ['Name', 'Link'],
@@ -65,15 +65,15 @@ describe('a workbook', () => {
     )
     const path = 'xl/worksheets/sheet0.xml'
     const stray = '<row r="1048576"><c r="XFD1048576"><v>7</v></c></row></sheetData>'
-    const sheet = strToU8(strFromU8(files[path] ?? new Uint8Array()).replace('</sheetData>', stray))
-    expect(await read(zipSync({ ...files, [path]: sheet }))).toMatchObject({
+    const sheet = String(files[path]).replace('</sheetData>', stray)
+    expect(await read(buildArchive({ ...files, [path]: sheet }))).toMatchObject({
       submissions: [{ name: 'Ada King', links: findLinks(LINK) }],
       warnings: [{ en: expect.stringContaining('XFD1048576') }],
     })
   })
 
   test('may have prefixes, cells without an address, and texts in several pieces', async () => {
-    const files = unzipSync(buildWorkbook({ Answers: [] }))
+    const files = readArchive(buildWorkbook({ Answers: [] }))
     const cell = (...pieces: string[]) =>
       `<x:c t="inlineStr"><x:is>${pieces.map((piece) => `<x:r><x:t>${piece}</x:t></x:r>`).join('')}<x:rPh><x:t>a</x:t></x:rPh></x:is></x:c>`
     const rows = [
@@ -81,7 +81,7 @@ describe('a workbook', () => {
       `${cell('Ada ', 'King')}<x:c/>${cell(`<![CDATA[${LINK}]]>`, ' a_x000D_&lt;b')}`,
     ]
     const sheet = `<x:worksheet><x:sheetData><x:row>${rows.join('</x:row><x:row>')}</x:row></x:sheetData></x:worksheet>`
-    expect(await read(zipSync({ ...files, 'xl/worksheets/sheet0.xml': strToU8(sheet) }))).toMatchObject({
+    expect(await read(buildArchive({ ...files, 'xl/worksheets/sheet0.xml': sheet }))).toMatchObject({
       columns: { links: [{ letter: 'C' }] },
       submissions: [{ row: 2, name: 'Ada King', links: findLinks(LINK), explanation: 'a\n<b' }],
     })

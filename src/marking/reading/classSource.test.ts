@@ -1,6 +1,6 @@
-import { strToU8, zipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
-import { buildArchive, toInputFile } from '../../../tests/tools/workbook.ts'
+import { buildArchive } from '../../../tests/tools/archive.ts'
+import { toInputFile } from '../../../tests/tools/workbook.ts'
 import { findLinks } from '../../runs/links/findLinks.ts'
 import { readClass, toClassSource } from './classSource.ts'
 import { loadFolder } from './folder.ts'
@@ -43,10 +43,10 @@ test.each([
 
 test('gathers a student’s online text, run file and own archive, and keeps namesakes apart', async () => {
   const run = JSON.stringify({ faultline: 1, pattern: 'saga', seed: 5 })
-  const zip = zipSync({
-    [ONLINE_TEXT]: strToU8(HTML_LINK),
+  const zip = buildArchive({
+    [ONLINE_TEXT]: HTML_LINK,
     'Ada King_4_assignsubmission_file/work.zip': buildArchive({ 'src/run.json': run, 'node_modules/a/b.js': '' }),
-    'Ada King_9_assignsubmission_file/link.txt': strToU8(LINK),
+    'Ada King_9_assignsubmission_file/link.txt': LINK,
   })
   const { submissions } = await read(zip)
   expect(submissions.map(({ links }) => links.map(({ id }) => id))).toEqual([
@@ -57,7 +57,7 @@ test('gathers a student’s online text, run file and own archive, and keeps nam
 
 test('reads a later download that lies beside the students’ folders', async () => {
   const late = buildArchive({ 'Lou_5_assignsubmission_file/link.txt': LINK })
-  const { submissions } = await read(zipSync({ [ONLINE_TEXT]: strToU8(HTML_LINK), 'late.zip': late }))
+  const { submissions } = await read(buildArchive({ [ONLINE_TEXT]: HTML_LINK, 'late.zip': late }))
   expect(submissions).toMatchObject([{ name: 'Ada King' }, { name: 'Lou', links: findLinks(LINK) }])
 })
 
@@ -71,16 +71,16 @@ test('takes the names from the folders and files of any other archive, with a wa
 describe('limits', () => {
   test.each([
     ['too large', 'big.txt', new Uint8Array(6_000_000)],
-    ['an archive that unpacks to too much', 'work.zip', zipSync({ 'a.txt': new Uint8Array(6_000_000) })],
+    ['an archive that unpacks to too much', 'work.zip', buildArchive({ 'a.txt': new Uint8Array(6_000_000) })],
     [
       'an archive of too many files',
       'work.zip',
       buildArchive(Object.fromEntries([...Array(201).keys()].map((n) => [`${n}.js`, '']))),
     ],
-    ['nested too deeply', 'a.html', strToU8('<div>'.repeat(900_000))],
+    ['nested too deeply', 'a.html', Buffer.from('<div>'.repeat(900_000))],
     ['a damaged archive', 'work.zip', buildArchive({ 'a.txt': LINK }).slice(0, 50)],
   ])('an attachment that is %s is flagged, and the other students are read', async (_, name, bytes) => {
-    const zip = zipSync({ [ONLINE_TEXT]: strToU8(HTML_LINK), [`Bob Kahn_5_assignsubmission_file/${name}`]: bytes })
+    const zip = buildArchive({ [ONLINE_TEXT]: HTML_LINK, [`Bob Kahn_5_assignsubmission_file/${name}`]: bytes })
     expect((await read(zip)).submissions).toMatchObject([
       { links: { length: 1 } },
       { doubts: [{ why: { en: expect.stringMatching(`“${name}.*” was not read`) } }] },
@@ -88,9 +88,9 @@ describe('limits', () => {
   })
 
   test('the PDF files in the students’ own archives do not count towards the limit of the class', async () => {
-    const work = zipSync({ 'link.txt': strToU8(LINK), 'report.pdf': new Uint8Array(8_000_000) }, { level: 0 })
+    const work = buildArchive({ 'link.txt': LINK, 'report.pdf': new Uint8Array(8_000_000) }, 'store')
     const files = [...Array(14).keys()].map((number) => [`Ada_${number}_assignsubmission_file/work.zip`, work])
-    const { submissions } = await read(zipSync(Object.fromEntries(files), { level: 0 }))
+    const { submissions } = await read(buildArchive(Object.fromEntries(files), 'store'))
     expect(submissions.map(({ links }) => links.length)).toEqual(files.map(() => 1))
   })
 
@@ -99,10 +99,7 @@ describe('limits', () => {
       `Ada_1_assignsubmission_file/${number}.txt`,
       new Uint8Array(1_000_000),
     ])
-    const zip = zipSync(
-      { ...Object.fromEntries(large), 'Ada_1_assignsubmission_file/z.txt': strToU8(LINK) },
-      { level: 0 },
-    )
+    const zip = buildArchive({ ...Object.fromEntries(large), 'Ada_1_assignsubmission_file/z.txt': LINK }, 'store')
     const { folder } = await toClassSource([toInputFile('class.zip', zip)])
     expect(folder?.files.flatMap(({ bytes }) => bytes?.length ?? [])).toEqual([
       ...Array(4).fill(1_000_000),
@@ -111,12 +108,12 @@ describe('limits', () => {
   })
 
   test.each([
-    ['stored', 0, (zip: Buffer) => zip.indexOf('n1')],
-    ['compressed', 6, (zip: Buffer) => zip.indexOf('link.txt') + 40],
-    ['larger than it says', 6, (zip: Buffer) => zip.indexOf('PK\x01\x02') + 24],
-  ] as const)('a damaged file that is %s is reported, and the other students are read', async (_, level, findByte) => {
-    const files = { 'Bob Kahn_5_assignsubmission_file/link.txt': strToU8(LINK), [ONLINE_TEXT]: strToU8(HTML_LINK) }
-    const zip = Buffer.from(zipSync(files, { level }))
+    ['stored', 'store', (zip: Buffer) => zip.indexOf('n1')],
+    ['compressed', 'deflate', (zip: Buffer) => zip.indexOf('link.txt') + 40],
+    ['larger than it says', 'deflate', (zip: Buffer) => zip.indexOf('PK\x01\x02') + 24],
+  ] as const)('a damaged file that is %s is reported, and the other students are read', async (_, method, findByte) => {
+    const files = { 'Bob Kahn_5_assignsubmission_file/link.txt': LINK, [ONLINE_TEXT]: HTML_LINK }
+    const zip = Buffer.from(buildArchive(files, method))
     const offset = findByte(zip)
     zip.writeUInt8(zip.readUInt8(offset) - 1, offset)
     expect((await read(zip)).submissions).toMatchObject([

@@ -5,7 +5,6 @@ import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { extname } from 'node:path'
-import { unzipSync } from 'fflate'
 import { MAX_LARGE_QR_LENGTH } from '../../../src/app/lab/share/encodeQr.ts'
 import { practice } from '../../../src/app/learn/course/practiceParts.ts'
 import { slideTexts } from '../../../src/app/teach/materials/slides/texts.ts'
@@ -15,6 +14,7 @@ import { MIME_TYPES } from '../../../src/cli/staticServer.ts'
 import { untranslated } from '../../../src/runs/plans/plan.ts'
 import { writePlanLink } from '../../../src/runs/plans/planLink.ts'
 import { readAnswer } from '../../exercises/answers.ts'
+import { readArchive } from '../../tools/archive.ts'
 import { readPdfLinks } from '../../tools/pdfPages.ts'
 import { copyWith } from '../support/clipboard.ts'
 import { dropFile } from '../support/dropFile.ts'
@@ -30,7 +30,7 @@ const TYPES: typeof MIME_TYPES = { ...MIME_TYPES, '.js': 'application/x-javascri
 
 const test = base.extend<{ origin: string }>({
   origin: async ({ page, pageErrors }, use) => {
-    const files = unzipSync(readFileSync(SITE_ZIP))
+    const files = readArchive(readFileSync(SITE_ZIP))
     const server = createServer(({ url = '', headers }, response) => {
       if (url === '/course')
         return response
