@@ -4,13 +4,14 @@ import { mayHoldJobs, namesThirdParty } from '../sketch/guessKind.ts'
 import { adapted, arrowBetween, arrowName, type Box, cluesOf, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
 import { convert, is, isCallable, isDatabaseProxy, type Rule } from './rule.ts'
 
-/** In `Kafka → Postgres Sink → Postgres`, the sink is named after the store that it writes to. */
+/** In `Kafka → Postgres Sink → Postgres`, the sink is named after the store that it writes to. A queue with a consumer is none. */
 export const findSink: Rule = (box, sketch) => {
   if (!box.isKindOnlyMentioned || is('service', 'worker')(box)) return null
   const isQueue = (source: Box) => source.kind === 'queue' || (source.kind === 'cache' && source.hasJobArrow)
   const isStore = (target: Box) => is('cache', 'database')(target) || isDatabaseProxy(sketch, target)
-  const sources = sourcesOf(sketch, box)
-  const isSink = sources.length > 0 && sources.every(isQueue) && targetsOf(sketch, box).some(isStore)
+  const [sources, targets] = [sourcesOf(sketch, box), targetsOf(sketch, box)]
+  if (box.kind === 'queue' && targets.some(is('service', 'worker'))) return null
+  const isSink = sources.length > 0 && sources.every(isQueue) && targets.some(isStore)
   return isSink ? convert(box, 'worker', texts.sinkAsWorker) : null
 }
 

@@ -399,6 +399,11 @@ describe('a box between a queue and a store', () => {
     expect(chart(text).kinds[name]).toBe('database')
   })
 
+  test.each(['Worker', 'Billing'])('stays a queue if %s consumes it', (consumer) => {
+    const { kinds } = chart(between('W[SQS orders]', `W --> ${consumer}`))
+    expect([kinds['SQS orders'], kinds[consumer]]).toEqual(['queue', 'worker'])
+  })
+
   test('has the kind that the user chooses', () => {
     const { kinds } = imported(`flowchart LR\n${between('W[Postgres Sink]')}`, { kinds: new Map([['W', 'database']]) })
     expect(kinds['Postgres Sink']).toBe('database')
