@@ -5,7 +5,7 @@ import { describeStop } from '../runs/grading/describeStop.ts'
 import { loadRunnablePattern } from '../runs/runnablePattern.ts'
 import { accountIn } from '../runs/why/account.ts'
 import type { Span } from '../sim/check/randomInterventions.ts'
-import { addCoverage, type Coverage } from '../sim/coverage.ts'
+import { type Coverage, instanceCoverageOf } from '../sim/coverage.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import { isFault } from '../sim/interventionCategory.ts'
 import { checkInterventions } from '../sim/interventions/validation/checkInterventions.ts'
@@ -126,14 +126,7 @@ export async function runAttempt({ rules, ...target }: Attempt): Promise<Attempt
 
 function findInstanceCoverage({ roles }: Pattern, { trace, topology }: Simulation): Coverage {
   const nodes = topology.nodes.filter(({ role }) => roles[role]?.instances?.standsAlone)
-  const rolesByNode = new Map(nodes.map(({ id, role }) => [id, role]))
-  let coverage: Coverage = {}
-  for (const { instances = [] } of nodes.length > 0 ? trace : [])
-    for (const { node, step, t } of instances) {
-      const role = rolesByNode.get(node)
-      if (role) coverage = addCoverage(coverage, role, step.transitions, t)
-    }
-  return coverage
+  return instanceCoverageOf(trace, new Map(nodes.map(({ id, role }) => [id, role])))
 }
 
 /** An error in a learner's program or in a draft is as much a counterexample as a violation is. So is a program's message storm. */

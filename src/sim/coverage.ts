@@ -2,6 +2,7 @@
 // which guard passed nor a transition that changes nothing.
 import { isDerived, transitionDefinitions } from './machine/transitionIds.ts'
 import type { Model } from './model.ts'
+import type { TraceEvent } from './trace.ts'
 
 /** Maps a transition's id in `statechartOf` to the time at which it was first taken (µs). */
 export type RoleCoverage = Readonly<Record<number, number>>
@@ -21,6 +22,17 @@ export function addCoverage(coverage: Coverage, role: string, transitions: reado
   let after = before ?? {}
   for (const id of transitions) if (after[id] === undefined) after = { ...after, [id]: t }
   return after === before ? coverage : { ...coverage, [role]: after }
+}
+
+/** Returns the transitions that the instances of some nodes took. `owners` gives the key of each of those nodes, by its id. */
+export function instanceCoverageOf(trace: readonly TraceEvent[], owners: ReadonlyMap<string, string>): Coverage {
+  let coverage: Coverage = {}
+  for (const { instances = [] } of owners.size > 0 ? trace : [])
+    for (const { node, step, t } of instances) {
+      const owner = owners.get(node)
+      if (owner) coverage = addCoverage(coverage, owner, step.transitions, t)
+    }
+  return coverage
 }
 
 /** Returns the union of `a` and `b`, preferring the times in `a`. Returns `a` itself if `b` adds nothing. */

@@ -1,7 +1,7 @@
 // The machines of a pattern that have a statechart: those of its roles, and those of their instances.
 import type { AnyStateMachine } from 'xstate'
 import type { ChartDisplay, Role } from '../../src/pattern-api/role.ts'
-import { addCoverage, type Coverage } from '../../src/sim/coverage.ts'
+import { type Coverage, instanceCoverageOf } from '../../src/sim/coverage.ts'
 import { hasStatechart } from '../../src/sim/machine/statechart.ts'
 import type { Model, Topology } from '../../src/sim/model.ts'
 import type { TraceEvent } from '../../src/sim/trace.ts'
@@ -28,7 +28,5 @@ export function listMachines({ roles }: Pick<Model, 'roles'>): ChartedMachine[] 
 /** Adds the transitions in a trace's records. The kernel's coverage leaves them out, because it guides the search. */
 export function withInstances(coverage: Coverage, trace: readonly TraceEvent[], { nodes }: Topology): Coverage {
   const owners = new Map(nodes.map(({ id, role }) => [id, ownerOfInstances(role)]))
-  return trace
-    .flatMap(({ instances = [] }) => instances)
-    .reduce((all, { node, step, t }) => addCoverage(all, owners.get(node) ?? node, step.transitions, t), coverage)
+  return { ...coverage, ...instanceCoverageOf(trace, owners) }
 }
