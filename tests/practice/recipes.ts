@@ -198,7 +198,6 @@ function countDownFromRejection({ rows }: Printed): Answer {
   return [before < 0 ? 'completed' : 'compensated', range(1, before).reverse()]
 }
 
-/** The recipes that copy a whole answer, by kind. */
 /** `otherwise` answers the other blanks. The coordinator is only asked about after its outage if it has not decided. */
 function waitDuringOutage({ labels }: Printed, otherwise: (label: string) => string): Answer {
   return labels.map((label) => {
@@ -207,6 +206,7 @@ function waitDuringOutage({ labels }: Printed, otherwise: (label: string) => str
   })
 }
 
+/** The recipes that copy a whole answer, by kind. */
 const RECIPES: Readonly<Record<string, Recipes>> = {
   timestamps: { 'ignore every message': ignoreMessages },
   bucket: { 'reject all beyond the capacity': ({ text }) => [range((numbersIn(text)[0] ?? 0) + 1, 10)] },
