@@ -7,6 +7,8 @@ export interface BaselineEnd {
   readonly change: LocalizedText
   /** Its final status, or `same` if that is also the changed run's. */
   readonly status: Pick<Status, 'level' | 'says'> | 'same'
+  /** Set if it also lacks the story's later lines, so that it may end otherwise than the story. */
+  readonly hasStoppedScript?: true
 }
 
 export interface ComparedEnds {

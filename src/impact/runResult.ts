@@ -19,7 +19,9 @@ export interface Result {
   /** It leaves out the claims that the run has not tested, and those that its variant does not make. */
   readonly held: readonly Claim[]
   readonly pending: readonly Claim[]
-  /** The claims that its variant makes, and whose assumptions do not hold in it. */
+  /** The claims that its variant makes, and whose assumptions hold in it. */
+  readonly guaranteed: readonly Claim[]
+  /** The other claims that its variant makes. */
   readonly unguaranteed: ReadonlyMap<Claim, UnmetAssumptions>
   readonly status: Status
   readonly changes: readonly StatusChange[]
@@ -38,6 +40,8 @@ export interface Difference {
   readonly unguaranteed?: Claim
   /** True if the run no longer tests that claim. */
   readonly isUntested?: boolean
+  /** Set if it says that a claim is no longer guaranteed. */
+  readonly isLostGuarantee?: true
 }
 
 type Comparison = (before: Result, after: Result) => Difference | undefined
@@ -96,6 +100,15 @@ export function findRemainingViolation({ violated: [claim] }: Result): Differenc
   const { en, fr } = quote(claim.title)
   const clause = { en: `the claim ${en} is still violated`, fr: `la propriété ${fr} est toujours violée` }
   return { clause, kind: 'harm', claim }
+}
+
+/** The price of a gain that gives up a guarantee. It names no claim that `gain` already calls not guaranteed. */
+export function findLostGuarantee(before: Result, after: Result, gain: Difference): Difference | undefined {
+  const claim = before.guaranteed.find((one) => after.unguaranteed.has(one) && one !== gain.unguaranteed)
+  if (!claim) return undefined
+  const { en, fr } = quote(claim.title)
+  const clause = { en: `${en} is no longer guaranteed`, fr: `la propriété ${fr} n’est plus garantie` }
+  return { clause, kind: 'harm', isLostGuarantee: true }
 }
 
 type Forms = readonly [none: string, one: string, several: string]

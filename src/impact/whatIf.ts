@@ -6,7 +6,13 @@ import { isFaultIn, isFaultOrRepairIn } from '../pattern-api/faultActions.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
 import type { Status } from '../pattern-api/status.ts'
 import { fullTrace } from '../runs/report/fullTrace.ts'
-import { baselineOf, findTakeOverTime, listOwnLines, type TimedLine } from '../runs/scripts/storyScript.ts'
+import {
+  baselineOf,
+  findTakeOverTime,
+  listOwnLines,
+  stopsBaselineScript,
+  type TimedLine,
+} from '../runs/scripts/storyScript.ts'
 import { accountIn } from '../runs/why/account.ts'
 import { quote } from '../runs/why/texts.ts'
 import type { Claim } from '../sim/claim.ts'
@@ -24,6 +30,7 @@ import {
   compareBadResponses,
   type Difference,
   findEndedViolation,
+  findLostGuarantee,
   findNewViolation,
   findRemainingViolation,
   listDifferences,
@@ -92,7 +99,9 @@ export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOu
     const own = listOwnLines(story, run, pattern)
     const consequences = findConsequences(before.run, after.run, pattern, own)
     const answer = answerTakeOver(before, after, pattern, own, haveSameSettings(story, run, pattern))
-    return { ...answer, until, consequences }
+    const outcome = { ...answer, until, consequences }
+    if (!answer.baseline || !stopsBaselineScript(story, run, pattern)) return outcome
+    return { ...outcome, baseline: { ...answer.baseline, hasStoppedScript: true } }
   }
   const before = playAsLong(story)
   const headline = answerChange(before, after, pattern)
@@ -166,9 +175,8 @@ function againstBaseline({ clause }: Difference): LocalizedText {
 }
 
 /**
- * Returns the most telling difference, and another. A gain is told with its price, or else with a violation that remains,
- * and a violation with the one that it replaces. A claim that is not guaranteed leaves no room for a price in latency.
- * One that is no longer tested says little, so it can be followed by what the change has gained.
+ * Returns the most telling difference, and another. A gain is told with its price, and a violation with the one that it
+ * replaces. A claim that is no longer tested says little, so it can be followed by what the change has gained.
  */
 function pickDifferences(
   before: Result,
@@ -178,9 +186,12 @@ function pickDifferences(
   const [main] = differences
   if (!main) return []
   if (main.kind === 'harm') return [main, differences.find(({ kind }) => kind === 'claimKept')]
-  const price = differences.find(({ kind, isLatency }) => kind === 'harm' && !(isLatency && main.unguaranteed))
+  const lost = findLostGuarantee(before, after, main)
+  // A claim that is not guaranteed leaves no room for a price in latency.
+  const skipsLatency = main.unguaranteed !== undefined || lost !== undefined
+  const harm = differences.find(({ kind, isLatency }) => kind === 'harm' && !(isLatency && skipsLatency))
   const gain = main.isUntested ? differences.find(({ kind, compares }) => kind === 'gain' && !compares) : undefined
-  return [main, price ?? findRemainingViolation(after) ?? gain]
+  return [main, harm ?? findRemainingViolation(after) ?? lost ?? gain]
 }
 
 function withChange(change: LocalizedText, { clause, unguaranteed }: Difference, other?: Difference): LocalizedText {
@@ -206,8 +217,10 @@ function answerChange(before: Played, after: Played, pattern: Pattern): Answer {
     return { says: joinSentences([what, other && toSentence(other.clause)]), claim: main.claim.id }
   }
   const remaining = other?.claim && { claim: other.claim.id }
-  if (main?.compares === 'statuses')
-    return { ...withStatus(status, other?.claim && toSentence(other.clause)), ...remaining }
+  if (main?.compares === 'statuses') {
+    const price = other?.isLostGuarantee ? withChange(YOUR_CHANGE, other) : other?.claim && toSentence(other.clause)
+    return { ...withStatus(status, price), ...remaining }
+  }
   if (main?.compares === 'times') return { ...withStatus(status, withChange(YOUR_CHANGE, main, other)), ...remaining }
   if (main && other?.compares) return withStatus(withChange(YOUR_CHANGE, main), status)
   if (main) return { says: withChange(YOUR_CHANGE, main, other), ...remaining }
@@ -236,18 +249,21 @@ interface Played extends Result {
 function play(run: Run, pattern: Pattern): Played {
   const { history, t, violated, held, pending } = createObserver(run, pattern)(run, run.until)
   const { marks, sentAt, endedAt } = history.requests
+  const claims = claimsOf(run, pattern)
+  const unguaranteed = new Map(
+    claims.flatMap((claim) => {
+      const unmet = findUnmetAssumptions(run, pattern, claim)
+      return unmet ? [[claim, unmet] as const] : []
+    }),
+  )
   return {
     run,
     t,
     violated: pattern.claims.filter(({ id }) => violated.includes(id)),
     held: pattern.claims.filter(({ id }) => held.includes(id)),
     pending: pattern.claims.filter(({ id }) => pending.includes(id)),
-    unguaranteed: new Map(
-      claimsOf(run, pattern).flatMap((claim) => {
-        const unmet = findUnmetAssumptions(run, pattern, claim)
-        return unmet ? [[claim, unmet] as const] : []
-      }),
-    ),
+    guaranteed: claims.filter((claim) => !unguaranteed.has(claim)),
+    unguaranteed,
     status: history.statusAt(t) as Status,
     changes: history.changes,
     requests: summarizeRequests(history.requests, 0, t),

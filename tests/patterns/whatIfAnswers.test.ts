@@ -4,8 +4,9 @@ import { createObserver } from '../../src/impact/observer.ts'
 import { withRepairs } from '../../src/impact/withRepairs.ts'
 import { checkRun } from '../../src/runs/reading/checkRun.ts'
 import { listLaterLines } from '../../src/runs/scripts/laterLines.ts'
-import { baselineOf, hasStoppedScript, listOwnLines } from '../../src/runs/scripts/storyScript.ts'
+import { baselineOf, hasStoppedScript, listOwnLines, stopsBaselineScript } from '../../src/runs/scripts/storyScript.ts'
 import { addInterventions } from '../../src/session/edits.ts'
+import { latestDisabledSafeguardOf, latestSafeguardOf } from '../../src/session/latestSafeguard.ts'
 import { runWithLine } from '../../src/session/linesTakenOver.ts'
 import { startTime } from '../../src/sim/intervention.ts'
 import { isFault } from '../../src/sim/interventionCategory.ts'
@@ -33,6 +34,24 @@ async function ask(path: string, step: string | undefined, ...lines: string[]) {
 
 const endingWithout = (change: string, says: RegExp) => ({
   baseline: { change: { en: change }, status: { level: 'degraded', says: { en: expect.stringMatching(says) } } },
+})
+
+describe('the safeguard whose note replaces a claim’s assumptions', () => {
+  test('is the last that the user has turned off, whatever they have turned on since', async () => {
+    const { session } = await startWhatIf('message-queue/one-payment-two-workers', 'dead-letter-queue')
+    session().setParameter('acknowledge', false)
+    session().setParameter('extendLease', true)
+    expect(latestSafeguardOf(session())?.id).toBe('extendLease')
+    expect(latestDisabledSafeguardOf(session())?.id).toBe('acknowledge')
+    session().setParameter('acknowledge', true)
+    expect(latestDisabledSafeguardOf(session())).toBeUndefined()
+  })
+
+  test('is not one whose new value does no harm', async () => {
+    const { session } = await startWhatIf(RAFT)
+    session().setParameter('reads', 'majority')
+    expect([latestSafeguardOf(session())?.id, latestDisabledSafeguardOf(session())]).toEqual(['reads', undefined])
+  })
 })
 
 describe('the answer', () => {
@@ -127,6 +146,16 @@ describe('the answer', () => {
     expect(says).toContain('a lag of 544')
     expect(outcome).toMatchObject(endingWithout('your change', /a lag of 540/))
     expect(outcome.endsAtSameLevel).toBe(true)
+  })
+
+  test('says that the baseline lacks the story’s later lines, only if the user’s fault has dropped some', async () => {
+    const saga = await ask('saga/last-step-first', 'service-down', 'crash orchestrator at NOW')
+    expect(saga.outcome.baseline).toMatchObject({ status: { level: 'stopped' }, hasStoppedScript: true })
+    // The story's restart is then the user's, so the baseline still lacks it.
+    expect(saga.addNext()).toEqual(['restart stock at 1.5s'])
+    expect(saga.answer().baseline?.hasStoppedScript).toBe(true)
+    const { outcome } = await ask('leader-follower/saved-but-not-everywhere', 'old-leader-returns', 'crash f2 at NOW')
+    expect(outcome.baseline).toEqual({ change: expect.anything(), status: expect.anything() })
   })
 
   test('leaves out a baseline that works', async () => {
@@ -238,6 +267,7 @@ describe('the story’s script', () => {
     session().applyEdit((current) => withRepairs(current, pattern, { faults }, 3_500_000), 3_500_000)
     expect(lines()).toEqual(['traffic x1 to x2.5 from 1s to 3.5s', 'crash sheddable at 2s'])
     expect(baselineOf(story, run(), pattern).interventions).toEqual(story.interventions)
+    expect(stopsBaselineScript(story, run(), pattern)).toBe(false)
   })
 
   test('has faults after the step, until the user’s own fault stops them', async () => {

@@ -73,6 +73,12 @@ export function baselineOf(story: Run, run: Run, pattern: Pattern): Run {
   return { ...run, interventions: story.interventions.filter(isKept) }
 }
 
+/** True if the baseline lacks a line that the user has stopped. It lacks none if they have only cut a ramp short. */
+export function stopsBaselineScript(story: Run, run: Run, pattern: Pattern): boolean {
+  const playing = [...remainingScript(story, run, pattern), ...baselineOf(story, run, pattern).interventions]
+  return story.interventions.some((line) => !playing.includes(line))
+}
+
 /** Returns the time of the user's first fault or repair, if there is one. */
 export function findTakeOverTime(story: Run, run: Run, pattern: Pattern): number | undefined {
   return linesAddedTo(story.interventions, run).find(({ line }) => isFaultOrRepairIn(pattern, line))?.t

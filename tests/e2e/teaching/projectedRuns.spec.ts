@@ -276,6 +276,27 @@ test.describe('on a 4:3 projector, in French', () => {
     await expect(rest).toBeInViewport({ ratio: 0.99 })
   })
 
+  test('a safeguard that is turned off names its price, and its note replaces the assumptions', async ({ page }) => {
+    const panel = page.getByRole('region', { name: labOf(page, 'fr').labels.walkthrough.whatIf })
+    await startWhatIf(page, 'message-queue?story=one-payment-two-workers&step=dead-letter-queue', 'fr')
+    await page.getByRole('button', { name: 'Paramètres' }).press('Enter')
+    await page.getByRole('checkbox', { name: 'Acquittement après traitement' }).click()
+    await labOf(page, 'fr').seek('end')
+    const answer = page.getByRole('banner').getByText(/«\sAbsence de perte de messages\s» n’est plus garantie\.$/)
+    const showHarm = panel.getByRole('button', { name: /^Voir ce qui casse/ })
+    for (const shown of [answer, panel.getByText(/le crash du worker le fait perdre/), showHarm])
+      await expect(shown).toBeInViewport({ ratio: 0.99 })
+    await expect(panel).not.toContainText('Hypothèses')
+  })
+
+  test('the baseline’s heading says that the story stops there too @exhaustive', async ({ page }) => {
+    await startWhatIf(page, 'saga?story=last-step-first&step=service-down', 'fr')
+    await choose(page, page.getByRole('button', { name: /^Orchestrateur, / }), /^Faire planter/)
+    await page.keyboard.press('End')
+    const heading = page.getByRole('heading', { name: 'Sans votre modification, si l’histoire s’arrête là aussi' })
+    await expect(heading).toBeInViewport({ ratio: 0.99 })
+  })
+
   test('a fix that is no guarantee gives the assumptions, and then a run that violates the claim', async ({ page }) => {
     const panel = page.getByRole('region', { name: labOf(page, 'fr').labels.walkthrough.whatIf })
     await startWhatIf(page, 'quorum-store?story=write-meets-read&step=stale-read', 'fr')

@@ -39,7 +39,8 @@ function sayWhatIf({ story, run }: WhatIfCase, pattern: Pattern): Saying[] {
   const { says, consequences = [], baseline } = describeWhatIf(story, run, pattern)
   const list = (lang: 'en' | 'fr') => `[events] ${consequences.map((event) => event.says[lang]).join(' / ')}`
   const beside = baseline ? `${baseline.status === 'same' ? 'same' : 'own'} status without ${baseline.change.en}` : ''
-  return [says, { en: list('en'), fr: list('fr') }, inBothLanguages(`[baseline] ${beside}`)]
+  const script = baseline?.hasStoppedScript ? ', if the story stops' : ''
+  return [says, { en: list('en'), fr: list('fr') }, inBothLanguages(`[baseline] ${beside}${script}`)]
 }
 
 async function sayNextStep({ run }: NextStepCase, pattern: Pattern): Promise<Saying[]> {

@@ -17,6 +17,7 @@ const en = {
   about: (run: string) => `Status of “${run}”`,
   /** `run` is empty unless two runs are compared. */
   without: (change: string, run: string) => (run ? `“${run}” without ${change}` : `Without ${change}`),
+  ifStoryStops: (without: string) => `${without}, if the story stops there too`,
   sameStatus: 'The status is the same.',
   assumptionsOf: (claim: string) => `Assumptions of “${claim}”`,
   more: 'More',
@@ -56,6 +57,7 @@ const fr: typeof en = {
   storyLineCount: (count) => `${count}\u00a0autres événements (prévus par l’histoire).`,
   about: (run) => `État de «\u202f${run}\u202f»`,
   without: (change, run) => (run ? `«\u202f${run}\u202f» sans ${change}` : `Sans ${change}`),
+  ifStoryStops: (without) => `${without}, si l’histoire s’arrête là aussi`,
   sameStatus: 'L’état du système est le même.',
   assumptionsOf: (claim) => `Hypothèses de «\u202f${claim}\u202f»`,
   more: 'Lire la suite',

@@ -6,7 +6,7 @@ import type { NextStep, PageStep } from '../../../impact/nextStep.ts'
 import type { Situation } from '../../../pattern-api/definePattern.ts'
 import { findHarm } from '../../../pattern-api/safeguards.ts'
 import { isTask } from '../../../runs/subjects/isTask.ts'
-import { latestSafeguardOf } from '../../../session/latestSafeguard.ts'
+import { latestDisabledSafeguardOf, latestSafeguardOf } from '../../../session/latestSafeguard.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { stripBackticks } from '../../../text/markup.ts'
@@ -40,10 +40,11 @@ const CURES: readonly PageStep['kind'][] = ['setting', 'repair', 'startAgain']
 export function useCardStep(isViolated: boolean): CardStep | null {
   const { language, page } = useMessages()
   const { step, hasFailed } = useOffer()
-  const purpose = useSafeguardPurpose()
   const answer = useWhatIfAnswer(useChangedStory())
   const assumptions = useUnmetAssumptions()
-  if (assumptions) return assumptions
+  const purpose = useSafeguardPurpose(assumptions ? latestDisabledSafeguardOf : latestSafeguardOf)
+  // The card holds one note, and that of a safeguard says what the user has given up.
+  if (assumptions) return purpose ?? assumptions
   if (hasFailed)
     return { kind: 'failed', note: statusTexts[language].stepFailed, button: { label: page.retry, action: 'retry' } }
 
@@ -80,15 +81,15 @@ function useUnmetAssumptions(): CardStep | null {
   }
 }
 
-/** Says what the safeguard that the user has last changed is for. Its button shows what goes wrong without it. */
-function useSafeguardPurpose(): CardStep | null {
+/** Says what a safeguard that the user has changed is for. Its button shows what goes wrong without it. */
+function useSafeguardPurpose(safeguardOf: typeof latestSafeguardOf): CardStep | null {
   const { language, claims } = useMessages()
   const pattern = useSession((session) => session.pattern)
   const run = useSession((session) => session.run)
   const past = useSession((session) => session.past)
   const uneditedSituation = useSession(({ origin }) => (origin?.isEdited ? undefined : origin?.situation))
   return useMemo(() => {
-    const safeguard = latestSafeguardOf({ run, past, pattern })
+    const safeguard = safeguardOf({ run, past, pattern })
     // In a task, showing what goes wrong could give the solution away.
     if (!safeguard || !run || !pattern || isTask(run)) return null
     const purpose: CardStep = {
@@ -104,5 +105,5 @@ function useSafeguardPurpose(): CardStep | null {
         ? { label: claims.searchForViolation, action: { kind: 'search', claim: harm.claim.id } }
         : { label: statusTexts[language].showHarm, action: { kind: 'harm', ...harm } }
     return { ...purpose, button }
-  }, [run, past, pattern, uneditedSituation, language, claims])
+  }, [safeguardOf, run, past, pattern, uneditedSituation, language, claims])
 }

@@ -4,6 +4,7 @@ import { create } from 'zustand'
 import type { Counterexample } from '../../../impact/counterexample.ts'
 import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
 import { isSameUpToEnd } from '../../../runs/scripts/situationOf.ts'
+import { latestDisabledSafeguardOf } from '../../../session/latestSafeguard.ts'
 import { playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
@@ -63,10 +64,11 @@ export function useWhatIfWatch(): void {
   }, [job, outcome])
 }
 
-/** Once an answer has called a claim not guaranteed, looks for a run that violates it. */
+/** Once an answer has called a claim not guaranteed, looks for a run that violates it, unless a safeguard has the card's button. */
 function useCounterexampleWatch(changed: WhatIfJob | null): void {
   const answer = useWhatIfAnswer(changed)
-  const claim = answer !== 'pending' && answer?.unguaranteed
+  const unguaranteed = answer !== 'pending' && answer?.unguaranteed
+  const claim = useSession((session) => unguaranteed && !latestDisabledSafeguardOf(session) && unguaranteed)
   const run = changed?.run
   // A design's runs are too slow to shrink.
   const job = useMemo(() => (run && claim && !run.design ? { run, claim } : null), [run, claim])

@@ -7,7 +7,7 @@ import { statusTexts } from '../../display/status/texts.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import css from './WithoutChange.module.css'
 
-export function WithoutChange({ change, status }: BaselineEnd) {
+export function WithoutChange({ change, status, hasStoppedScript }: BaselineEnd) {
   const { language } = useMessages()
   const texts = statusTexts[language]
   const title = texts.without(change[language], useSideNames().open)
@@ -15,7 +15,7 @@ export function WithoutChange({ change, status }: BaselineEnd) {
   const says = status === 'same' ? texts.sameStatus : status.says[language]
   return (
     <div className={css.without} data-without>
-      <h3>{title}</h3>
+      <h3>{hasStoppedScript ? texts.ifStoryStops(title) : title}</h3>
       <p>{keepUnitsWithNumbers(level ? `${LEVEL_NAMES[level][language]}. ${says}` : says)}</p>
     </div>
   )
