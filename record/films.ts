@@ -1,4 +1,5 @@
 // Works out what to record from the command line's arguments. Everything is checked before the browser starts.
+
 import { statSync } from 'node:fs'
 import { parse } from 'node:path'
 import { BUILT_INS } from '../src/app/learn/course/builtIns.ts'
@@ -6,6 +7,7 @@ import { loadChapterPlans } from '../src/app/learn/course/chapters/chapterPlans.
 import { plannedStories, plans } from '../src/app/learn/course/plans.ts'
 import { toFileName } from '../src/app/ui/browser/toFileName.ts'
 import { readBytes } from '../src/cli/files.ts'
+import { loadPattern } from '../src/patterns/loadPattern.ts'
 import { primer, registry } from '../src/patterns/registry.ts'
 import { decodeText } from '../src/runs/files/decodeText.ts'
 import { findLinks } from '../src/runs/links/findLinks.ts'
@@ -14,7 +16,7 @@ import { loadPatternOf } from '../src/runs/patternOfRun.ts'
 import { digest } from '../src/runs/plans/digest.ts'
 import { isPlanFile, isPlanLink } from '../src/runs/plans/isPlan.ts'
 import { partLink } from '../src/runs/plans/partLink.ts'
-import { type PlanContent, type PlanPart, untranslated } from '../src/runs/plans/plan.ts'
+import { type PlanContent, type PlanPart, type SimulationPart, untranslated } from '../src/runs/plans/plan.ts'
 import { readPlanLink } from '../src/runs/plans/planLink.ts'
 import { readPlanFile } from '../src/runs/plans/readPlan.ts'
 import { partFromFile, partFromLink } from '../src/runs/plans/savedRun.ts'
@@ -78,13 +80,18 @@ async function linkFilms(link: string): Promise<Film[]> {
   const part = orThrow(await partFromLink(link))
   if (part.kind === 'story')
     return (await storyFilms(part.pattern)).filter(({ name }) => name === `${part.pattern}-${part.id}`)
-  const excerpt = await withExcerpt(part, link)
+  const excerpt = await withExcerpt(await nameAfterPattern(part), link)
   // Another link to this pattern, recorded later, must not replace this film.
   return [runFilm(`${part.pattern}-run-${digest(partLink(excerpt, 'en'))}`, excerpt)]
 }
 
+/** A situation's title may give its outcome away, and on its own it does not say what the film is about. */
+async function nameAfterPattern(part: SimulationPart): Promise<SimulationPart> {
+  return { ...part, title: (await loadPattern(part.pattern))?.card.title ?? part.title }
+}
+
 /** A part drops the stretch, the title and the closing sentence that the link's author chose. A film needs them. */
-async function withExcerpt(part: PlanPart, link: string): Promise<PlanPart> {
+async function withExcerpt(part: SimulationPart, link: string): Promise<SimulationPart> {
   const result = await readLink(link)
   if (part.kind !== 'run' || !result.ok || !result.excerpt) return part
   const { run, atUs, comparison = null, excerpt } = result
@@ -98,14 +105,14 @@ async function fileFilm(path: string): Promise<Film> {
   const bytes = Buffer.from(readBytes(path, recorderIo))
   const { text } = orThrow(decodeText(bytes))
   if (isPlanFile(text)) return planFilm(orThrow(await readPlanFile(text)).plan)
-  return runFilm(parse(path).name, orThrow(await partFromFile(new Blob([bytes]))))
+  return runFilm(parse(path).name, await nameAfterPattern(orThrow(await partFromFile(new Blob([bytes])))))
 }
 
 function planFilm(plan: PlanContent): Film {
   return { name: toFileName(plan.title.en, 'plan'), plan }
 }
 
-function runFilm(name: string, part: PlanPart): Film {
+function runFilm(name: string, part: SimulationPart): Film {
   return { name, plan: { title: { en: 'Faultline', fr: 'Faultline' }, parts: [part] }, link: partLink(part, 'en') }
 }
 

@@ -93,3 +93,21 @@ test('a plan’s own text is not markup, and a line without words is not recorde
     `01  Week *1*\n02  Saga\n03  ${saga.card.summary.en}\n04  Cut a*b and c*d.\n05  Is **this** <b>bold</b>?\n`,
   )
 })
+
+test('a plan’s script reads its slides and lessons, and leaves out a story’s skipped steps and their answer', async () => {
+  const common = { title: untranslated('A title'), minutes: 5 }
+  const story = { ...common, kind: 'story', pattern: 'saga', id: 'half-done' } as const
+  const parts = [
+    { ...common, kind: 'slide', points: untranslated('One *point*\nAnother') },
+    { ...common, kind: 'lesson', id: 'saga' },
+    { ...story, step: 'stuck' },
+  ] as const
+  const script = await writeScript({ name: 'plan', plan: { title: untranslated('Week 1'), parts } }, 'en', 'full')
+  const texts = script.lines.map(({ text }) => text)
+  expect(texts.slice(0, 6)).toEqual(['Week 1', 'A title', 'One *point*', 'Another', 'A title', saga.card.summary.en])
+  expect(script.parts[2]?.story?.steps.map(({ step, explanation }) => [step.id, explanation.length > 0])).toEqual([
+    ['stuck', false],
+    ['operator-resumes', false],
+    ['progress-log', true],
+  ])
+})

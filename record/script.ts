@@ -1,11 +1,13 @@
 // Works out a film's lines without a browser, so that they can be spoken or recorded before it is filmed.
+
 import { openingStory } from '../src/app/learn/course/openingStory.ts'
 import { loadBrief } from '../src/app/teach/projector/brief.ts'
 import { findStory } from '../src/pattern-api/prediction.ts'
 import { loadPattern } from '../src/patterns/loadPattern.ts'
 import { readLink } from '../src/runs/links/link.ts'
 import { loadPatternOf } from '../src/runs/patternOfRun.ts'
-import type { PlanPart, StoryPart } from '../src/runs/plans/plan.ts'
+import { firstStepOf } from '../src/runs/plans/firstStep.ts'
+import { isSimulation, listPoints, type PlanPart, type StoryPart } from '../src/runs/plans/plan.ts'
 import { situationOf } from '../src/runs/scripts/situationOf.ts'
 import { DESIGN_CARD } from '../src/runs/subjects/designCard.ts'
 import { loadStoryPattern } from '../src/runs/walkthroughs/loadStoryPattern.ts'
@@ -50,7 +52,7 @@ export interface PartScript {
   readonly story: StoryScript | undefined
   /** The sentence on which a run ends, if it is known before the run has played. */
   readonly closing: Line | undefined
-  /** What the class must do. */
+  /** What the class must do, a slide's points, or a lesson's summary. */
   readonly brief: readonly Line[]
 }
 
@@ -64,7 +66,7 @@ export async function writeScript(film: Film, lang: Language, kind: ScriptKind):
   }
   const introduced = new Set<string>()
   async function introduce(part: PlanPart | undefined): Promise<Purpose | undefined> {
-    if (kind === 'short' || !part || introduced.has(part.pattern)) return undefined
+    if (kind === 'short' || !part || !isSimulation(part) || introduced.has(part.pattern)) return undefined
     introduced.add(part.pattern)
     const { title, summary } = (await loadPattern(part.pattern))?.card ?? { ...DESIGN_CARD, summary: DESIGN_SUMMARY }
     return { name: addLine(title[lang]), summary: addLine(summary[lang]) }
@@ -97,19 +99,20 @@ export async function writeScript(film: Film, lang: Language, kind: ScriptKind):
 
 function listCoverTexts({ plan, link }: Film, lang: Language): string[] {
   const [part] = plan.parts
-  if (!link || !part) return [plan.title[lang], ...(plan.objectives?.[lang].split(/\n+/) ?? [])]
+  if (!link || !part) return [plan.title[lang], ...listPoints(plan.objectives?.[lang])]
   return part.kind === 'story' ? [plan.title[lang], part.title[lang]] : [part.title[lang]]
 }
 
 async function loadStoryScript(
-  { pattern: patternId, id }: StoryPart,
+  part: StoryPart,
   options: { readonly lang: Language; readonly kind: ScriptKind },
   addLine: (text: string) => Line,
 ): Promise<StoryScript> {
+  const { pattern: patternId, id } = part
   const pattern = await loadStoryPattern(patternId, id, { language: options.lang })
   const story = findStory(pattern, id)
   if (!pattern || !story) throw new Error(`The pattern ${patternId} has no story ${id}.`)
-  return writeStoryScript(story, rehearse(pattern, story).steps, options, addLine)
+  return writeStoryScript(story, rehearse(pattern, story).steps.slice(firstStepOf(story, part)), options, addLine)
 }
 
 /** Returns the author's closing sentence, or else the conclusion of the run's situation. */

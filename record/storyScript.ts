@@ -65,7 +65,7 @@ export interface StoryScript {
   readonly ending: Line | undefined
 }
 
-/** Calls `addLine` in the order in which the lines are spoken. */
+/** Calls `addLine` in the order in which the lines are spoken. `rehearsed` leaves out the steps that a plan skips. */
 export function writeStoryScript(
   story: Walkthrough,
   rehearsed: readonly RehearsedStep[],
@@ -87,8 +87,12 @@ export function writeStoryScript(
       const name = (right ? nameRight : ordinal)(index, answers[index] ?? '')
       return [...(isFull ? [name] : []), ...splitAtClauses(plain(why), MAX_HEADLINE_LENGTH)]
     })
-  const steps = rehearsed.map((played, index) => {
-    const { caption, shortCaption, outcomes, from, to } = played
+  const skippedCount = story.steps.length - rehearsed.length
+  const steps = rehearsed.map((played, position) => {
+    const { caption, shortCaption, from, to } = played
+    const index = skippedCount + position
+    // A question that was skipped gets no answer.
+    const outcomes = position > 0 ? played.outcomes : null
     const step = story.steps[index] as Step
     return {
       step,

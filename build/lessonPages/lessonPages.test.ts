@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { LESSON_IDS } from '../../src/app/learn/lesson/lessonList.ts'
+import { LESSON_IDS } from '../../src/runs/links/lessonIds.ts'
 import { renderLesson } from '../lesson.ts'
 import { printPage } from './frame.ts'
 import { listFiles } from './lessonPages.ts'

@@ -2,7 +2,6 @@
 // the lessons.
 
 import { parentPort, workerData } from 'node:worker_threads'
-import { LESSON_IDS } from '../../src/app/learn/lesson/lessonList.ts'
 import { DEMO_STILL } from '../../src/app/ui/lazy/firstStill.ts'
 import { LAYERS, type Shape } from '../../src/drawing/canvas/canvas.ts'
 import { type Size, sizeOf } from '../../src/drawing/canvas/geometry.ts'
@@ -10,6 +9,7 @@ import { createComposer, type Drawing } from '../../src/drawing/compose.ts'
 import { MAX_SCALE } from '../../src/drawing/layout/fit.ts'
 import { registry } from '../../src/patterns/registry.ts'
 import { FIGURE_WIDTHS } from '../../src/runs/figures/figureSpec.ts'
+import { LESSON_IDS } from '../../src/runs/links/lessonIds.ts'
 import type { Language, LocalizedText } from '../../src/text/localizedText.ts'
 import { escapeXml } from '../../src/text/xmlMarkup.ts'
 import { attributesOf } from '../../src/view/picture/paintShapes.ts'

@@ -1,8 +1,9 @@
 // Reads the pages as a crawler does: their text, without running a script.
+
 import { readFileSync } from 'node:fs'
 import { decode } from 'fast-png'
 import { expect, test } from 'vitest'
-import { LESSON_IDS } from '../../src/app/learn/lesson/lessonList.ts'
+import { LESSON_IDS } from '../../src/runs/links/lessonIds.ts'
 import { LAB_IDS } from '../../src/runs/links/previewPage.ts'
 import { DESIGN_ID } from '../../src/runs/subjects/designOfRun.ts'
 import { loadStoryPatterns, storiesOf } from '../../src/runs/walkthroughs/loadStoryPattern.ts'

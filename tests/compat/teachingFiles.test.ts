@@ -1,4 +1,5 @@
 // The plans, plan links, saved markings and progress files of releases b1056470, 1.1.0 and 1.8.0 to 2.1.0 must keep opening.
+
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -14,6 +15,7 @@ import { scoreOf } from '../../src/marking/score.ts'
 import { adjustmentOf } from '../../src/marking/studentAdjustment.ts'
 import { verifyLink } from '../../src/marking/verifyLink.ts'
 import { readRunFile } from '../../src/runs/files/readRunFile.ts'
+import { isLinked } from '../../src/runs/plans/plan.ts'
 import { parsePlanFile } from '../../src/runs/plans/planFile.ts'
 import { readPlanLink } from '../../src/runs/plans/planLink.ts'
 import { parseProgressFile } from '../../src/runs/progress/progressFile.ts'
@@ -65,7 +67,7 @@ const releasedKeys = Object.keys(JSON.parse(finishedTopic).done)
 
 test('a short link to a copy of a plan keeps its parts and their order, although the plan has gained a story', async () => {
   const opened = await readPlanLink(read('plan-link-topic.txt').toString(), BUILT_INS)
-  expect('plan' in opened && opened.plan.parts.map(partKey)).toEqual(releasedKeys)
+  expect('plan' in opened && opened.plan.parts.filter(isLinked).map(partKey)).toEqual(releasedKeys)
 })
 
 test('in a plan that has gained a story, every finished part is still done', () => {

@@ -65,14 +65,18 @@ export async function findLinkedStep(
  * `name` is a step's id, or its number in an older link. A number that was never released counts the current steps.
  * Returns null if the table of released numbers could not be downloaded.
  */
-async function findStepIndex({ id, steps }: Walkthrough, name: string): Promise<number | null> {
-  const indexOf = (stepId: string) => steps.findIndex((step) => step.id === stepId || step.formerIds?.includes(stepId))
-  if (!/^\d+$/.test(name)) return indexOf(name)
+async function findStepIndex(walkthrough: Walkthrough, name: string): Promise<number | null> {
+  if (!/^\d+$/.test(name)) return indexOfStep(walkthrough, name)
   const table = await import('./numberedSteps.ts').catch(() => null)
   if (!table) return null
   const position = Number(name) - 1
-  const releasedId = table.NUMBERED_STEPS.get(id)?.split(' ')[position]
-  return releasedId === undefined ? position : indexOf(releasedId)
+  const releasedId = table.NUMBERED_STEPS.get(walkthrough.id)?.split(' ')[position]
+  return releasedId === undefined ? position : indexOfStep(walkthrough, releasedId)
+}
+
+/** Also finds a step by an id that it used to have. Returns -1 if there is none. */
+export function indexOfStep({ steps }: Pick<Walkthrough, 'steps'>, id: string): number {
+  return steps.findIndex((step) => step.id === id || step.formerIds?.includes(id))
 }
 
 const idsOf = (list: readonly { readonly id: string }[]) => list.map(({ id }) => id)

@@ -7,15 +7,15 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 import { asFields, type Fields } from '../files/runFile.ts'
 import { digest } from './digest.ts'
 import * as errorTexts from './errorTexts.ts'
-import type { Plan, PlanContent, PlanPart } from './plan.ts'
-import { FORMAT_VERSION, toPlanFile, writePart, writeText } from './planFile.ts'
+import { type BuiltInPlan, isSimulation, type PlanContent, type PlanPart, type SimulationPart } from './plan.ts'
+import { toPlanFile, writePart, writeText } from './planFile.ts'
 
 /** What a link may refer to. */
 export interface BuiltIns {
-  readonly plans: readonly Plan[]
+  readonly plans: readonly BuiltInPlan[]
   readonly patternIds: readonly string[]
   /** Returns the pattern's ready-made parts, without notes. Rejects if the pattern cannot be fetched. */
-  loadParts(patternId: string): Promise<readonly PlanPart[]>
+  loadParts(patternId: string): Promise<readonly SimulationPart[]>
 }
 
 const PLAN_TEXTS = ['title', 'objectives', 'notes'] as const
@@ -25,7 +25,7 @@ const HALF_CODE_LENGTH = 3
  * A code depends only on ids, which never change, so a link survives new parts and new releases. Its first half names the
  * pattern, so that reading a link loads only the patterns that it uses.
  */
-export function codeOf(part: PlanPart): string {
+export function codeOf(part: SimulationPart): string {
   return halfCode(part.pattern) + halfCode(`${part.kind}:${writePart(part)[part.kind]}`)
 }
 
@@ -42,6 +42,7 @@ export async function abbreviate(plan: PlanContent, builtIns: BuiltIns): Promise
 
 async function abbreviatePart(part: PlanPart, builtIns: BuiltIns): Promise<Fields | string> {
   const written = writePart(part)
+  if (!isSimulation(part)) return written
   const candidates = await builtIns.loadParts(part.pattern).catch(() => [])
   const original = candidates.map(writePart).find((candidate) => candidate[part.kind] === written[part.kind])
   if (!original) return written
@@ -51,14 +52,14 @@ async function abbreviatePart(part: PlanPart, builtIns: BuiltIns): Promise<Field
   return changes.length === 0 ? code : { is: code, ...Object.fromEntries(changes) }
 }
 
-type TextInPlan = (plan: Plan) => LocalizedText | undefined
+type TextInPlan = (plan: BuiltInPlan) => LocalizedText | undefined
 
 function referTo(text: LocalizedText | undefined, { plans }: BuiltIns, textIn: TextInPlan): unknown {
   const source = text && plans.find((plan) => isSame(textIn(plan), text))
   return source ? { of: source.id } : writeText(text)
 }
 
-function notesIn({ parts }: Plan, code: string): LocalizedText | undefined {
+function notesIn({ parts }: BuiltInPlan, code: string): LocalizedText | undefined {
   return parts.find((part) => codeOf(part) === code)?.notes
 }
 
@@ -68,7 +69,7 @@ function isSame(first: unknown, second: unknown): boolean {
 
 /** The inverse of `abbreviate`. Whatever is not an abbreviation is left for the file's parser to check. */
 export async function expand(file: Fields, builtIns: BuiltIns): Promise<{ file: Fields } | { why: LocalizedText }> {
-  if (file.faultlinePlan !== FORMAT_VERSION || !Array.isArray(file.parts)) return { file }
+  if (!Array.isArray(file.parts)) return { file }
   const texts = PLAN_TEXTS.map((field) => [field, resolve(file[field], builtIns, (plan) => plan[field])])
   const parts = await Promise.all(file.parts.map((part) => expandPart(part, builtIns))).catch(() => null)
   if (!parts) return { why: PATTERN_NOT_LOADED }

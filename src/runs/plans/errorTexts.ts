@@ -3,8 +3,8 @@ import { quote } from '../../sim/interventions/syntax/errorTexts.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 
 export const notAPlan: LocalizedText = {
-  en: 'This is not a Faultline course plan. A plan file is a JSON object that contains "faultlinePlan": 2.',
-  fr: 'Ce fichier n’est pas un plan de cours Faultline. Un plan est un objet JSON qui contient "faultlinePlan": 2.',
+  en: 'This is not a Faultline course plan. A plan file is a JSON object that contains "faultlinePlan": 3.',
+  fr: 'Ce fichier n’est pas un plan de cours Faultline. Un plan est un objet JSON qui contient "faultlinePlan": 3.',
 }
 
 export const newerFormat: LocalizedText = {
@@ -22,9 +22,19 @@ export const tooLarge: LocalizedText = {
   fr: 'Ce plan de cours est trop volumineux : il ne peut pas dépasser 1 Mo. Demandez à son auteur de le scinder.',
 }
 
-export const lessonInsteadOfPart: LocalizedText = {
-  en: 'This is a link to a lesson, which cannot be a part of a plan. Add one of its stories or runs, or put the link in the notes.',
-  fr: 'Ce lien mène à une leçon, qui ne peut pas être une partie d’un plan. Ajoutez l’une de ses histoires ou de ses exécutions, ou mettez le lien dans les notes.',
+export const lessonInsteadOfRun: LocalizedText = {
+  en: 'This is a link to a lesson, not to a run. In a plan’s file, name a lesson with the “lesson” field.',
+  fr: 'Ce lien mène à une leçon, et non à une exécution. Dans le fichier d’un plan, une leçon se désigne par le champ « lesson ».',
+}
+
+export const invalidLesson: LocalizedText = {
+  en: 'The “lesson” field must be a lesson’s id, such as “retry”. For one of its sections, add a slash and the section’s id.',
+  fr: 'Le champ « lesson » doit contenir l’identifiant d’une leçon, par exemple « retry ». Pour une section, ajoutez une barre oblique et son identifiant.',
+}
+
+export const invalidStep: LocalizedText = {
+  en: 'The “step” field must be a step’s id, not its number. The step’s link has that id after “step=”.',
+  fr: 'Le champ « step » doit contenir l’identifiant d’une étape, et non son numéro. Il figure dans le lien de l’étape, après « step= ».',
 }
 
 export function invalidParts(max: number): LocalizedText {

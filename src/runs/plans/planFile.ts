@@ -9,8 +9,11 @@ import { notALink } from '../reading/errorTexts.ts'
 import * as errorTexts from './errorTexts.ts'
 import { DEFAULT_MINUTES, PART_KINDS, PLAN_LIMITS, type PlanContent, type PlanPart } from './plan.ts'
 
-/** Version 2 added objectives, checked tasks, practice, and abbreviations in links. */
-export const FORMAT_VERSION = 2
+/**
+ * Version 2 added objectives, checked tasks, practice, and abbreviations in links. Version 3 added slides, lessons and a
+ * story's step.
+ */
+const FORMAT_VERSION = 3
 
 export function writePlanFile(plan: PlanContent): string {
   return `${JSON.stringify(toPlanFile(plan), null, 2)}\n`
@@ -28,11 +31,26 @@ export function toPlanFile({ title, objectives, notes, parts }: PlanContent): Fi
 
 export function writePart(part: PlanPart): Fields {
   return {
-    [part.kind]: part.kind === 'run' ? part.link : `${part.pattern}/${part.id}`,
+    [part.kind]: writeSubject(part),
+    step: part.kind === 'story' ? part.step : undefined,
     title: writeText(part.title),
     minutes: part.minutes,
     instructions: part.kind === 'task' ? writeText(part.instructions) : undefined,
     notes: writeText(part.notes),
+  }
+}
+
+/** Returns the value of the field that is named after the part's kind. */
+function writeSubject(part: PlanPart): LocalizedText | string {
+  switch (part.kind) {
+    case 'slide':
+      return writeText(part.points) ?? ''
+    case 'lesson':
+      return part.section ? `${part.id}/${part.section}` : part.id
+    case 'run':
+      return part.link
+    default:
+      return `${part.pattern}/${part.id}`
   }
 }
 
@@ -85,21 +103,39 @@ function parseNumberedPart(value: unknown, index: number): PlanPart {
   }
 }
 
+const EXTRA_FIELDS: Partial<Record<PlanPart['kind'], readonly string[]>> = { story: ['step'], task: ['instructions'] }
+
 function parsePart(fields: Fields): PlanPart {
   const [kind, secondKind] = PART_KINDS.filter((candidate) => candidate in fields)
   if (!kind || secondKind) fail(errorTexts.invalidKind(PART_KINDS))
-  rejectUnknownFields(fields, [kind, 'title', 'minutes', 'notes', ...(kind === 'task' ? ['instructions'] : [])])
+  rejectUnknownFields(fields, [kind, 'title', 'minutes', 'notes', ...(EXTRA_FIELDS[kind] ?? [])])
   const common = { ...parseTitleAndNotes(fields), minutes: parseMinutes(fields.minutes) }
+  if (kind === 'slide') {
+    const points = parseText(fields, 'slide')
+    return { kind, ...(points && { points }), ...common }
+  }
   const target = typeof fields[kind] === 'string' ? fields[kind].trim() : ''
   if (kind === 'run') {
     // Only the fragment is kept, so a part can never lead to another site.
     const [link, pattern = ''] = /#\/([\w-]+).*/s.exec(target) ?? fail(notALink)
     return { kind, pattern, link, ...common }
   }
+  if (kind === 'lesson') {
+    const [, id = '', section] = /^([\w-]+)(?:\s*\/\s*([\w-]+))?$/.exec(target) ?? fail(errorTexts.invalidLesson)
+    return { kind, id, ...(section && { section }), ...common }
+  }
   const [, pattern = '', id = ''] = /^([\w-]+)\s*\/\s*([\w-]+)$/.exec(target) ?? fail(errorTexts.invalidPath(kind))
+  if (kind === 'story') return { kind, pattern, id, ...parseStep(fields.step), ...common }
   if (kind !== 'task') return { kind, pattern, id, ...common }
   const instructions = parseText(fields, 'instructions') ?? fail(errorTexts.missingText('instructions'))
   return { kind, pattern, id, instructions, ...common }
+}
+
+/** A number is refused, because it would name another step once the story has changed. */
+function parseStep(value: unknown): { readonly step?: string } {
+  const step = typeof value === 'string' ? value.trim() : value
+  if (step === undefined || step === null || step === '') return {}
+  return typeof step === 'string' && /^(?!\d+$)[\w-]+$/.test(step) ? { step } : fail(errorTexts.invalidStep)
 }
 
 /** An unknown field is probably a typo, and ignoring it would silently lose its text. */
@@ -117,7 +153,7 @@ function parseTitleAndNotes(fields: Fields): Pick<PlanContent, 'title' | 'notes'
 /** Returns undefined if the field is absent or blank. */
 function parseText(
   fields: Fields,
-  field: 'title' | 'objectives' | 'notes' | 'instructions',
+  field: 'title' | 'objectives' | 'notes' | 'instructions' | 'slide',
 ): LocalizedText | undefined {
   const value = fields[field] ?? ''
   const translations = asFields(value) ?? { en: value, fr: value }

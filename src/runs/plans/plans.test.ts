@@ -1,20 +1,25 @@
 // Course plans survive a trip through a file or a link, and a plan that cannot be read is refused with the cause.
+
 import { describe, expect, test } from 'vitest'
+import { findStory } from '../../pattern-api/prediction.ts'
+import { loadPattern } from '../../patterns/loadPattern.ts'
 import { readRunFile } from '../files/readRunFile.ts'
 import { deflate } from '../links/deflate.ts'
 import { readLink } from '../links/link.ts'
 import { planInsteadOfRun } from '../reading/errorTexts.ts'
+import { firstStepOf } from './firstStep.ts'
 import { isPlanFile, isPlanLink } from './isPlan.ts'
 import { partLink, taskOf } from './partLink.ts'
-import { PLAN_LIMITS, type PlanContent, type PlanPart, untranslated } from './plan.ts'
+import { PLAN_LIMITS, type PlanContent, type SimulationPart, type StoryPart, untranslated } from './plan.ts'
 import { writePlanFile } from './planFile.ts'
 import { readPlanLink, writePlanLink } from './planLink.ts'
 import { readPlanFile } from './readPlan.ts'
 import { partFromFile, partFromLink } from './savedRun.ts'
 
 const common = { pattern: 'saga', minutes: 10, title: untranslated('<b>“Sagas”</b> & **more** // #/retry') }
+const { pattern: _, ...withoutPattern } = common
 const task = { ...common, kind: 'task', id: 'outbox', instructions: untranslated('Try it.\nExplain.') } as const
-const savedRun = (await partFromLink('#/saga?seed=7&at=2s')) as PlanPart
+const savedRun = (await partFromLink('#/saga?seed=7&at=2s')) as SimulationPart
 const plan: PlanContent = {
   title: { en: 'Week 3', fr: 'Semaine 3' },
   notes: untranslated('Amphi B, 10 h 😀'),
@@ -24,6 +29,11 @@ const plan: PlanContent = {
     { ...common, kind: 'challenge', pattern: 'leader-election', id: 'two-leaders' },
     { ...common, kind: 'exercise', pattern: 'rate-limiter', id: 'token-bucket' },
     savedRun,
+    { ...common, kind: 'story', id: 'half-done', step: 'stuck' },
+    { ...withoutPattern, kind: 'lesson', id: 'choosing-messaging' },
+    { ...withoutPattern, kind: 'lesson', id: 'retry', section: 'the-problem' },
+    { ...withoutPattern, kind: 'slide', points: { en: '- **One**\n<i>Two</i>', fr: 'Un' } },
+    { ...withoutPattern, kind: 'slide' },
   ],
 }
 const file = writePlanFile(plan)
@@ -50,7 +60,7 @@ describe('a plan file', () => {
   })
 
   test('is written in the current version, whatever it holds', () => {
-    expect(JSON.parse(writePlanFile(plan))).toHaveProperty('faultlinePlan', 2)
+    expect(JSON.parse(writePlanFile(plan))).toHaveProperty('faultlinePlan', 3)
   })
 
   test('needs only a title for each part, in either language', async () => {
@@ -62,7 +72,7 @@ describe('a plan file', () => {
   test.each([
     ['is incomplete', file.slice(0, 200)],
     ['not a Faultline course plan', '[]'],
-    ['newer version', '{"faultlinePlan": 3, "chapters": []}'],
+    ['newer version', '{"faultlinePlan": 4, "chapters": []}'],
     ['“parts” field must be a list', '{"faultlinePlan": 1, "title": "Week 3"}'],
     ['Part 1 of this course plan cannot be opened. A part needs exactly one', fileWith('saga')],
     ['exactly one', fileWith({ ...story, run: '#/saga' })],
@@ -76,6 +86,14 @@ describe('a plan file', () => {
     ['“instructions” field is missing', fileWith({ task: 'saga/outbox', title: 'Outbox' })],
     ['not a link to a run', fileWith({ run: 'https://example.edu/', title: 'Elsewhere' })],
     ['a link to a lesson', fileWith({ run: 'https://example.edu/#/lesson/saga', title: 'Read' })],
+    ['There is no lesson “sagas”. Did you mean “saga”?', fileWith({ lesson: 'sagas', title: 'Read' })],
+    ['must be a lesson’s id', fileWith({ lesson: '#/lesson/saga', title: 'Read' })],
+    ['There is no story step “stuk”. Did you mean “stuck”?', fileWith({ ...story, step: 'stuk' })],
+    ['not its number', fileWith({ ...story, step: 4 })],
+    ['not its number', fileWith({ ...story, step: '4' })],
+    ['There is no field “step”', fileWith({ lesson: 'saga', step: 'stuck', title: 'Read' })],
+    ['“slide” field must be a text of at most 600', fileWith({ slide: 'x'.repeat(601), title: 'Long' })],
+    ['“slide” field must be a text', fileWith({ slide: ['One', 'Two'], title: 'A list' })],
     ['link is incomplete', fileWith({ run: '#/saga?engine=4&seed=1', title: 'Cut' })],
   ])('is refused with “%s”', async (cause, text) => {
     expect(await readPlanFile(text)).toEqual(refusal(cause))
@@ -123,12 +141,38 @@ test('a task with the longest title and instructions opens with its instructions
   expect(result.ok && taskOf(result.run)).toEqual({ question: expect.stringMatching(/^t+…$/), instructions })
 })
 
-test('a saved run keeps its moment and its program, and a link to a story becomes that story', async () => {
+test('a saved run keeps its moment and its program', async () => {
   expect(await readLink(partLink(savedRun, 'en'))).toMatchObject({ run: { seed: 7 }, atUs: 2_000_000 })
   const run = { pattern: 'rate-limiter', exercise: 'token-bucket', program: 'while (true) {}' }
-  const part = (await partFromFile(new Blob([JSON.stringify({ faultline: 1, ...run })]))) as PlanPart
+  const part = (await partFromFile(new Blob([JSON.stringify({ faultline: 1, ...run })]))) as SimulationPart
   expect(await readLink(partLink(part, 'en'))).toMatchObject({ run })
-  expect(await partFromLink('#/saga?story=half-done&step=2')).toMatchObject({ kind: 'story', id: 'half-done' })
+})
+
+test.each([
+  ['#/saga?story=half-done', undefined],
+  ['#/saga?story=half-done&step=partly-committed', undefined],
+  ['#/saga?story=half-done&step=stuck&plan=orders', 'stuck'],
+  ['#/saga?story=half-done&step=2', 'dirty-read'],
+  ['#/primer?story=one-server-or-many&step=false-positive', 'partial-failure'],
+])('%s becomes its story, from the step %s', async (link, step) => {
+  const part = (await partFromLink(link)) as StoryPart
+  expect([part.kind, part.step]).toEqual(['story', step])
+})
+
+test('a plan that names a step by its former id starts at the renamed step', async () => {
+  const result = await readPlanFile(
+    fileWith({ story: 'primer/one-server-or-many', step: 'false-positive', title: 'A' }),
+  )
+  const [part] = 'plan' in result ? result.plan.parts : []
+  const primer = findStory(await loadPattern('primer'), 'one-server-or-many') ?? expect.unreachable()
+  expect(primer.steps[firstStepOf(primer, part)]?.id).toBe('partial-failure')
+})
+
+test('a situation gives its title to its part, unless the run has been changed', async () => {
+  const { situations, card } = (await loadPattern('partitioned-log')) ?? expect.unreachable()
+  const { title } = situations.find(({ id }) => id === 'retention') ?? expect.unreachable()
+  expect(await partFromLink('#/partitioned-log?situation=retention&at=3s')).toMatchObject({ title })
+  expect(await partFromLink('#/partitioned-log?situation=retention&seed=99')).toMatchObject({ title: card.title })
 })
 
 test('a plan that is given where a run is expected is called a plan, whatever its size', async () => {

@@ -1,14 +1,18 @@
 // Reads a course plan that comes from outside, and checks that each of its parts opens. Nothing is simulated, so a
 // program in a saved run is not executed.
+
 import { practiceCards } from '../../practice/cards.ts'
 import { unknownName } from '../../sim/interventions/syntax/unknownName.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
+import { LESSON_IDS } from '../links/lessonIds.ts'
 import { readLink } from '../links/link.ts'
 import * as errorTexts from './errorTexts.ts'
 import { partLink } from './partLink.ts'
 import type { PlanPart } from './plan.ts'
 import { type PlanResult, parsePlanFile } from './planFile.ts'
-import { partFromLink } from './savedRun.ts'
+import { type PartResult, partFromLink } from './savedRun.ts'
+
+const PRACTICE_PATHS = practiceCards.map(({ pattern, id }) => `${pattern}/${id}`)
 
 export async function readPlanFile(text: string): Promise<PlanResult> {
   const parsed = parsePlanFile(text)
@@ -22,11 +26,12 @@ export async function readPlanFile(text: string): Promise<PlanResult> {
 }
 
 /** Returns the part, with a saved run's link repaired if it was mangled. */
-async function checkPart(part: PlanPart): Promise<PlanPart | { readonly why: LocalizedText }> {
+async function checkPart(part: PlanPart): Promise<PartResult<PlanPart>> {
+  if (part.kind === 'slide') return part
+  if (part.kind === 'lesson') return LESSON_IDS.includes(part.id) ? part : { why: unknownLesson(part.id) }
   if (part.kind === 'practice') {
-    const paths = practiceCards.map(({ pattern, id }) => `${pattern}/${id}`)
     const path = `${part.pattern}/${part.id}`
-    return paths.includes(path) ? part : { why: unknownName({ en: 'practice', fr: 'd’entraînement' }, path, paths) }
+    return PRACTICE_PATHS.includes(path) ? part : { why: unknownPractice(path) }
   }
   if (part.kind !== 'run') {
     const result = await readLink(partLink(part, 'en'))
@@ -35,4 +40,12 @@ async function checkPart(part: PlanPart): Promise<PlanPart | { readonly why: Loc
   const repaired = await partFromLink(part.link)
   const { title, minutes, notes } = part
   return 'why' in repaired ? repaired : { ...repaired, title, minutes, ...(notes && { notes }) }
+}
+
+export function unknownLesson(id: string): LocalizedText {
+  return unknownName({ en: 'lesson', fr: 'de leçon' }, id, LESSON_IDS)
+}
+
+export function unknownPractice(path: string): LocalizedText {
+  return unknownName({ en: 'practice', fr: 'd’entraînement' }, path, PRACTICE_PATHS)
 }

@@ -1,4 +1,7 @@
-// Turns a run's link or file into a part of a course plan. The part is named after its pattern until it is given a title.
+// Turns a run's link or file into a part of a course plan. Until it is given a title, the part is named after its
+// situation, or else its pattern.
+
+import { findStory } from '../../pattern-api/prediction.ts'
 import { PATTERN_NOT_LOADED } from '../../patterns/loadPattern.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { decodeText } from '../files/decodeText.ts'
@@ -7,16 +10,19 @@ import { readRunFile } from '../files/readRunFile.ts'
 import { FILE_READ_MAX } from '../files/runFile.ts'
 import { readLessonLink } from '../links/lessonLink.ts'
 import { type LinkReadResult, readLink, writeLink } from '../links/link.ts'
+import { stepIdInAddress } from '../links/walkthroughLink.ts'
 import { loadPatternOf } from '../patternOfRun.ts'
 import type { ReadResult } from '../reading/draft.ts'
-import { lessonInsteadOfPart } from './errorTexts.ts'
-import { DEFAULT_MINUTES, type PlanPart } from './plan.ts'
+import { situationOf } from '../scripts/situationOf.ts'
+import { loadStoryPattern } from '../walkthroughs/loadStoryPattern.ts'
+import { lessonInsteadOfRun } from './errorTexts.ts'
+import { DEFAULT_MINUTES, type SimulationPart } from './plan.ts'
 
-export type PartResult = PlanPart | { readonly why: LocalizedText }
+export type PartResult<Part = SimulationPart> = Part | { readonly why: LocalizedText }
 
-/** A link to a story gives a story, and any other link a saved run. */
+/** A link to a story gives that story from its step, and any other link a saved run. */
 export async function partFromLink(text: string): Promise<PartResult> {
-  if (readLessonLink(text.slice(text.indexOf('#')))) return { why: lessonInsteadOfPart }
+  if (readLessonLink(text.slice(text.indexOf('#')))) return { why: lessonInsteadOfRun }
   return toPart(await readLink(text))
 }
 
@@ -31,8 +37,12 @@ async function toPart(result: ReadResult | LinkReadResult): Promise<PartResult> 
   const { run, comparison = null, atUs, walkthrough } = { atUs: null, walkthrough: undefined, ...result }
   const pattern = await loadPatternOf(run)
   if (!pattern) return { why: PATTERN_NOT_LOADED }
-  const common = { title: pattern.card.title, minutes: DEFAULT_MINUTES }
-  if (walkthrough) return { kind: 'story', pattern: run.pattern, id: walkthrough.id, ...common }
+  const common = { pattern: run.pattern, title: pattern.card.title, minutes: DEFAULT_MINUTES }
+  if (walkthrough) {
+    const story = findStory(await loadStoryPattern(run.pattern, walkthrough.id), walkthrough.id)
+    const step = story && stepIdInAddress(story, walkthrough.step)
+    return { kind: 'story', id: walkthrough.id, ...(step && { step }), ...common }
+  }
   const { hash } = await writeLink(run, pattern, { atUs, comparison })
-  return { kind: 'run', pattern: run.pattern, link: hash, ...common }
+  return { kind: 'run', link: hash, ...common, title: situationOf(run, pattern)?.title ?? common.title }
 }

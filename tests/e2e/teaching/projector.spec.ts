@@ -15,7 +15,7 @@ import leaderElection from '../../../src/patterns/leader-election/pattern.ts'
 import { loadPattern } from '../../../src/patterns/loadPattern.ts'
 import writeAheadLog from '../../../src/patterns/write-ahead-log/pattern.ts'
 import { partLink } from '../../../src/runs/plans/partLink.ts'
-import { type Plan, type PlanPart, type StoryPart, untranslated } from '../../../src/runs/plans/plan.ts'
+import { type Plan, type SimulationPart, type StoryPart, untranslated } from '../../../src/runs/plans/plan.ts'
 import { readPlanLink, writePlanLink } from '../../../src/runs/plans/planLink.ts'
 import { rehearse } from '../../../src/runs/walkthroughs/rehearsal.ts'
 import { boldPhrases, stripMarkup } from '../../../src/text/markup.ts'
@@ -207,12 +207,12 @@ test('the speaker window shows the correct answer when the primer’s next step 
 const plan = plans.find(({ id }) => id === 'queues') as Plan
 const [earlier, story, firstTask, secondTask] = plan.parts.slice(
   plan.parts.findIndex((part) => 'id' in part && part.id === 'catch-up') - 2,
-) as [StoryPart, StoryPart, PlanPart, PlanPart]
-const headingOf = (page: Page, { title }: PlanPart) => page.getByRole('heading', { name: title.en, exact: true })
+) as [StoryPart, StoryPart, SimulationPart, SimulationPart]
+const headingOf = (page: Page, { title }: SimulationPart) => page.getByRole('heading', { name: title.en, exact: true })
 
 test('a remote goes from a story through the tasks that follow it, and back @exhaustive', async ({ page }) => {
   const { labels } = labOf(page)
-  const pressAndExpect = async (key: string, part: PlanPart) => {
+  const pressAndExpect = async (key: string, part: SimulationPart) => {
     await page.keyboard.press(key)
     await expect(headingOf(page, part)).toBeAttached()
   }
@@ -295,7 +295,7 @@ test('the projector shows a term that the short caption leaves out, and the step
 
 test('the projector shows an exercise’s task without its backticks @exhaustive', async ({ page }) => {
   const title = { en: 'Bully', fr: 'Bully' }
-  const part: PlanPart = { kind: 'exercise', pattern: 'leader-election', id: 'bully-election', title, minutes: 5 }
+  const part: SimulationPart = { kind: 'exercise', pattern: 'leader-election', id: 'bully-election', title, minutes: 5 }
   const { hash } = await writePlanLink({ title: { en: 'Week 1', fr: 'Semaine 1' }, parts: [part] })
   await page.goto(`./${hash}`)
   await page.getByRole('dialog').getByRole('link', { name: /Bully/ }).click()
@@ -310,8 +310,13 @@ test('a plan is projected from its cover, and its challenges and tasks give the 
   baseURL,
 }) => {
   const common = { pattern: 'design', minutes: 5 }
-  const outage: PlanPart = { ...common, kind: 'story', id: 'slack-2022', title: untranslated('Slack') }
-  const challenge: PlanPart = { ...common, kind: 'challenge', id: 'cold-start', title: untranslated('Cold start') }
+  const outage: SimulationPart = { ...common, kind: 'story', id: 'slack-2022', title: untranslated('Slack') }
+  const challenge: SimulationPart = {
+    ...common,
+    kind: 'challenge',
+    id: 'cold-start',
+    title: untranslated('Cold start'),
+  }
   const content = { title: untranslated('Week 1'), parts: [challenge, firstTask, outage] }
   const { hash } = await writePlanLink({ ...content, notes: untranslated('The answer is 3.') })
   const scan = async () => decodeQR(readPng(await page.getByRole('img', { name: shareTexts.en.qr.name }).screenshot()))

@@ -1,4 +1,5 @@
 // Tests the videos and the animated GIF that `npm run record` makes.
+
 import { SAMPLE_RATE } from '../../../record/audio.ts'
 import { type Film, findFilms } from '../../../record/films.ts'
 import { recordDemo } from '../../../record/recordDemo.ts'
@@ -9,6 +10,7 @@ import { DEFAULT_FPS, DEFAULT_PAUSE_S, readingMs } from '../../../record/timing.
 import { formatVtt, withEnds } from '../../../record/vtt.ts'
 import { findStory } from '../../../src/pattern-api/prediction.ts'
 import leaderFollower from '../../../src/patterns/leader-follower/pattern.ts'
+import { untranslated } from '../../../src/runs/plans/plan.ts'
 import { expect, test, withMotion } from '../support/fixtures.ts'
 
 async function scriptOf(subject: string, kind: ScriptKind = 'short') {
@@ -158,6 +160,32 @@ test.describe('a video', () => {
     expect(spoken).toEqual(['Declined', 'It goes on.'])
     const texts = withEnds(subtitles, seconds).map(({ text }) => text)
     expect([texts[0], texts[1], texts.at(-1)]).toEqual(['Declined', expect.stringMatching(/^Saga 1/), 'It goes on.'])
+  })
+
+  test('of a plan shows its slides, its lesson and its story from a step', async ({ page, baseURL }) => {
+    const named = (title: string) => ({ title: untranslated(title), minutes: 1 })
+    const parts = [
+      { kind: 'slide', points: untranslated('One point'), ...named('First') },
+      { kind: 'slide', points: untranslated('Another'), ...named('Second') },
+      { kind: 'lesson', id: 'saga', ...named('Read') },
+      { kind: 'story', pattern: 'saga', id: 'half-done', step: 'progress-log', ...named('Watch') },
+      { kind: 'slide', points: untranslated('Homework'), ...named('Last') },
+    ] as const
+    const script = await writeScript({ name: 'plan', plan: { title: untranslated('Week 1'), parts } }, 'en', 'short')
+    const texts: string[] = []
+    const { subtitles, chapters } = await recordFilm(page, script, {
+      lang: 'en',
+      fps: 1,
+      baseUrl: baseURL ?? '',
+      maxSeconds: Number.POSITIVE_INFINITY,
+      pauseSeconds: DEFAULT_PAUSE_S,
+      onFrame: async () => void texts.push((await page.evaluate(readScreen)).text),
+    })
+
+    expect(chapters.map(({ text }) => text)).toEqual(['Week 1', 'First', 'Second', 'Read', 'Watch', 'Last'])
+    const spoken = subtitles.filter(({ text }) => text !== '')
+    expect(spoken.map(({ text }) => text)).toEqual(expect.arrayContaining(['One point', 'Another', 'Homework']))
+    for (const { text } of spoken) expect(texts.join()).toContain(text.replace(/\s/g, ''))
   })
 
   test('subtitles what is on screen, counts down, and ends on the name @exhaustive', async ({ page, baseURL }) => {

@@ -4,7 +4,7 @@ import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import type { Card } from '../../../pattern-api/definePattern.ts'
 import type { Thumbnail, Thumbnails } from '../../../pattern-api/thumbnail.ts'
 import { card as primer } from '../../../patterns/primer/content/card.ts'
-import type { PlanPart } from '../../../runs/plans/plan.ts'
+import type { SimulationPart } from '../../../runs/plans/plan.ts'
 import { DESIGN_CARD } from '../../../runs/subjects/designCard.ts'
 
 const thumbnailModules = import.meta.glob<Thumbnails>('../../../patterns/*/content/thumbnail.ts', {
@@ -27,7 +27,7 @@ export function thumbnailOf({ id }: Pick<Card, 'id'>): Thumbnail {
  * Returns the card for a part of a plan. If a task's situation demonstrates a sub-pattern, this is the sub-pattern's
  * card. A teacher's plan may come from a later version, so an unknown pattern is named by its id.
  */
-export function cardOfPart(part: PlanPart, catalogue: readonly Card[]): Pick<Card, 'id' | 'title'> {
+export function cardOfPart(part: SimulationPart, catalogue: readonly Card[]): Pick<Card, 'id' | 'title'> {
   if (part.pattern === primer.id) return primer
   if (part.pattern === DESIGN_CARD.id) return DESIGN_CARD
   if (part.pattern === BLANK_PAGE.pattern) return BLANK_PAGE

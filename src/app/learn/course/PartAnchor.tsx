@@ -2,7 +2,7 @@
 import type { ComponentProps } from 'react'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { followPart } from './followedPart.ts'
-import type { PlanPosition } from './navigation.ts'
+import { type PlanPosition, slideLink } from './navigation.ts'
 import { openingLink } from './openingStory.ts'
 
 /** Renders nothing if the plan has no part at `index`. */
@@ -12,7 +12,7 @@ export function PartAnchor({ plan, index, ...props }: PlanPosition & ComponentPr
   return (
     part && (
       <a
-        href={openingLink(part, language, plan)}
+        href={part.kind === 'slide' ? slideLink({ plan, index }) : openingLink(part, language, plan)}
         onClick={({ ctrlKey, metaKey, shiftKey }) => {
           // With one of these keys, the link opens in another tab or window.
           if (!ctrlKey && !metaKey && !shiftKey) followPart(plan, index)

@@ -1,6 +1,6 @@
 // The tasks and challenges in the built-in plans. Their titles are repeated here, so that listing a plan loads no pattern.
 // plans.test.ts checks that they match.
-import type { PlanPart } from '../../../runs/plans/plan.ts'
+import type { SimulationPart } from '../../../runs/plans/plan.ts'
 
 export const ACTIVITY_MINUTES = 10
 
@@ -136,7 +136,7 @@ export function hasPrediction(pattern: string, id: string): boolean {
   return PREDICTED.some((path) => path === `${pattern}/${id}`)
 }
 
-export function activity(path: keyof typeof TITLES, minutes = ACTIVITY_MINUTES): PlanPart {
+export function activity(path: keyof typeof TITLES, minutes = ACTIVITY_MINUTES): SimulationPart {
   const [pattern = '', id = ''] = path.split('/')
   return { kind: path in TASKS ? 'checkedTask' : 'challenge', pattern, id, minutes, title: TITLES[path] }
 }

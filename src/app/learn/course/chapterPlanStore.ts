@@ -1,11 +1,11 @@
 // The plans of textbook chapters that this tab has downloaded. A first visit needs neither their table nor their patterns.
 import { useEffect, useState } from 'react'
 import { create } from 'zustand'
-import type { Plan } from '../../../runs/plans/plan.ts'
+import type { BuiltInPlan } from '../../../runs/plans/plan.ts'
 import { isChapterPlanId } from './plans.ts'
 
 interface ChapterPlans {
-  readonly plans: readonly Plan[]
+  readonly plans: readonly BuiltInPlan[]
   /** The ids whose download has ended, even if no chapter has them. */
   readonly knownIds: readonly string[]
 }

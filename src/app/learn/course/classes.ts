@@ -1,11 +1,11 @@
 // Three complete classes of 90 minutes, of which 5 are for settling in. A story's time includes its votes, and an
 // activity's its prediction and its discussion. A note gives the question to ask, the usual wrong answer and the right one.
 // Students can read the notes, so they give no solution to hand in. They name parts, because a teacher's copy may reorder them.
-import type { Plan, StoryPart } from '../../../runs/plans/plan.ts'
+import type { BuiltInPlan, StoryPart } from '../../../runs/plans/plan.ts'
 import { activity } from './activities.ts'
 
 /** `stories` are those of the other plans, which give each story its title. */
-export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
+export function buildClasses(stories: readonly StoryPart[]): readonly BuiltInPlan[] {
   function story(path: `${string}/${string}`, minutes: number): StoryPart {
     const found = stories.find(({ pattern, id }) => `${pattern}/${id}` === path)
     if (!found) throw new Error(`The story ${path} is in no plan.`)

@@ -46,18 +46,22 @@ export function usePlan(id: string | null | undefined): Plan | 'loading' | 'fail
 /** The part whose link is being opened. The previous part stays current until then. */
 let requested: FollowedPart | null = null
 
-/** Call this just before navigating to the part's link. */
+/** Call this just before navigating to the part's link. A slide needs no record, since its address names it. */
 export function followPart(plan: Plan, index: number): void {
   const part = plan.parts[index]
   const followed = { planId: plan.id, index }
+  if (part?.kind === 'slide') requested = null
   // No navigation will happen if the part's run is already open.
-  if (part && openingLink(part, 'en', plan) === location.hash) useFollowedPart.setState(followed)
+  else if (part && openingLink(part, 'en', plan) === location.hash) useFollowedPart.setState(followed)
   else requested = followed
 }
 
-useSession.subscribe(({ run, lesson, status }, previous) => {
+useSession.subscribe(({ run, walkthrough, lesson, status }, previous) => {
   if (status === 'start' && previous.status !== 'start') useFollowedPart.setState({ index: -1 })
-  const hasOpened = (run && run !== previous.run) || (lesson?.practice && lesson !== previous.lesson)
+  const hasOpened =
+    (run && run !== previous.run) ||
+    (walkthrough && walkthrough !== previous.walkthrough) ||
+    (lesson && lesson !== previous.lesson)
   if (!requested || !hasOpened) return
   useFollowedPart.setState(requested)
   requested = null

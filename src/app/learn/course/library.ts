@@ -9,7 +9,7 @@ import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import { catalogue } from '../../../patterns/catalogue.ts'
 import { loadPattern } from '../../../patterns/loadPattern.ts'
 import { card as primerCard } from '../../../patterns/primer/content/card.ts'
-import type { PlanPart } from '../../../runs/plans/plan.ts'
+import type { SimulationPart } from '../../../runs/plans/plan.ts'
 import { DESIGN_CARD } from '../../../runs/subjects/designCard.ts'
 import { loadStoryPatterns, storiesOf } from '../../../runs/walkthroughs/loadStoryPattern.ts'
 import { matchImportantWords } from '../../ui/i18n/importantWords.ts'
@@ -36,7 +36,7 @@ const OUTAGES_CARD = {
 }
 
 export interface LibraryEntry {
-  readonly part: PlanPart
+  readonly part: SimulationPart
   /** Only tasks, challenges and graded exercises have a difficulty. */
   readonly difficulty?: Difficulty
   /** Its pattern's title, in a group that has several patterns. */
@@ -129,7 +129,7 @@ function familyNames({ family }: LibraryGroup['card']): readonly string[] {
   return family ? Object.values(MESSAGES).map(({ families }) => families[family]) : []
 }
 
-function plannedParts(pattern: string): readonly PlanPart[] {
+function plannedParts(pattern: string): readonly SimulationPart[] {
   return plans.flatMap(({ parts }) => parts).filter((part) => part.pattern === pattern)
 }
 

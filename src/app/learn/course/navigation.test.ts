@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { readLink } from '../../../runs/links/link.ts'
 import { partLink } from '../../../runs/plans/partLink.ts'
-import { type PlanPart, untranslated } from '../../../runs/plans/plan.ts'
+import { isLinked, type PlanPart, untranslated } from '../../../runs/plans/plan.ts'
 import { useFollowedPart } from './followedPart.ts'
 import { findPlanPosition, findRunPosition } from './navigation.ts'
 import { addPlan } from './planStore.ts'
@@ -31,7 +31,7 @@ async function indexOf(link: string, followedIndex: number): Promise<number | un
   return (walkthrough ? findPlanPosition(run.pattern, walkthrough) : findRunPosition(run))?.index
 }
 
-const links = plan.parts.map((part) => partLink(part, 'en', plan))
+const links = plan.parts.filter(isLinked).map((part) => partLink(part, 'en', plan))
 
 test('finds each part that the user follows, even if the plan repeats a story or a pattern', async () => {
   for (const [index, link] of links.entries()) expect(await indexOf(link, index)).toBe(index)

@@ -1,10 +1,14 @@
 // Navigation within course plans: links to plans, and the position of the open story or run in its plan.
 
+import { findStory } from '../../../pattern-api/prediction.ts'
 import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
+import { findLessonId } from '../../../runs/links/lessonLink.ts'
 import type { StepRef } from '../../../runs/links/walkthroughLink.ts'
-import { taskOf, taskQuestion } from '../../../runs/plans/partLink.ts'
+import { firstStepOf } from '../../../runs/plans/firstStep.ts'
+import { lessonIdOf, taskOf, taskQuestion } from '../../../runs/plans/partLink.ts'
 import type { Plan, PlanPart } from '../../../runs/plans/plan.ts'
 import { START_HASH, TEXTBOOKS_LINK } from '../../../session/navigation/router.ts'
+import type { LessonVisit } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -34,6 +38,19 @@ export function planIdFromHash(hash: string): string | undefined {
   return /^#\/\?plan=([\w-]+)/.exec(hash)?.[1]
 }
 
+/** Returns the link to the plan at one of its slides, which has no page of its own. */
+export function slideLink({ plan, index }: PlanPosition): string {
+  return `${planLink(plan)}&part=${index + 1}`
+}
+
+/** Returns the slide that the address names, or null. */
+export function findSlidePosition(hash: string): PartInPlan | null {
+  const plan = findPlan(planIdFromHash(hash))
+  const index = Number(/&part=(\d+)/.exec(hash)?.[1]) - 1
+  const part = plan?.parts[index]
+  return plan && part?.kind === 'slide' ? { plan, index, part } : null
+}
+
 export interface PlanPosition {
   readonly plan: Plan
   /** The zero-based index among the plan's parts. */
@@ -56,6 +73,7 @@ export function findRunPosition(run: Run): PartInPlan | null {
     [taskQuestion(part, 'en'), taskQuestion(part, 'fr')].includes(question)
   // The user may edit the run, so a part is recognised only by what edits leave unchanged.
   const matches = (part: PlanPart, isFollowed: boolean) => {
+    if (part.kind === 'slide' || part.kind === 'lesson') return false
     if (part.kind === 'run') return isFollowed && part.pattern === run.pattern
     if (part.kind === 'task' || part.kind === 'story') return isTask(part)
     return part.pattern === run.pattern && part.id === (part.kind === 'exercise' ? run.exercise : run.challenge)
@@ -77,7 +95,7 @@ export function useRunPosition(run: Run | null): PartInPlan | null {
   return run && findRunPosition(run)
 }
 
-/** The position of a run, or else of the open practice, but only in the plan that the user is following. */
+/** The position of a run, or else of the open lesson or practice, but only in the plan that the user is following. */
 export function useFollowedPosition(run?: Run): PartInPlan | null {
   const { planId } = useFollowedPart()
   usePlan(planId)
@@ -87,17 +105,34 @@ export function useFollowedPosition(run?: Run): PartInPlan | null {
 
 /** Returns a walkthrough's position in its plan, or null if it was not opened from a plan. */
 export function findPlanPosition(pattern: string, { id, plan }: StepRef): PartInPlan | null {
-  return findPart(findPlan(plan), (part) => part.pattern === pattern && openingStory(part)?.id === id)
+  return findPart(findPlan(plan), (part) => {
+    const story = openingStory(part)
+    return story?.pattern === pattern && story.id === id
+  })
 }
 
-/** Returns the position of the open story, run or practice in its course plan, or null if it is not part of one. */
+/** Returns the index of the step at which the open story starts. Only a plan can skip steps. */
+export function firstOpenStep(): number {
+  const { pattern, walkthrough } = useSession.getState()
+  const story = findStory(pattern, walkthrough?.id)
+  if (!pattern || !walkthrough || !story) return 0
+  return firstStepOf(story, findPlanPosition(pattern.card.id, walkthrough)?.part)
+}
+
+/** Returns the position of the open story, run, lesson, practice or slide in its course plan, or null if it is not part of one. */
 export function currentPlanPosition(): PartInPlan | null {
   const { walkthrough, run, status, lesson } = useSession.getState()
-  const isOpenPractice = (part: PlanPart) =>
-    part.kind === 'practice' && part.pattern === lesson?.id && part.id === lesson.practice?.id
-  if (status === 'lesson') return findPart(findPlan(useFollowedPart.getState().planId), isOpenPractice)
+  if (status === 'start') return findSlidePosition(location.hash)
+  if (status === 'lesson' && lesson)
+    return findPart(findPlan(useFollowedPart.getState().planId), (part) => isPartOfVisit(part, lesson))
   if (!run) return null
   return walkthrough ? findPlanPosition(run.pattern, walkthrough) : findRunPosition(run)
+}
+
+/** The reader may go on to another section, so a lesson is recognised by its id alone. */
+function isPartOfVisit(part: PlanPart, { id, practice }: LessonVisit): boolean {
+  if (practice) return part.kind === 'practice' && part.pattern === id && part.id === practice.id
+  return part.kind === 'lesson' && lessonIdOf(part) === (findLessonId(id) ?? id)
 }
 
 /** If several parts match, prefers the one that the user followed. */

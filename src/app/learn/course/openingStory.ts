@@ -1,7 +1,7 @@
 // A task or a challenge of a class opens on its prediction, which then leads into it.
 import { predictionId } from '../../../pattern-api/prediction.ts'
 import { partLink } from '../../../runs/plans/partLink.ts'
-import type { Plan, PlanPart, StoryPart } from '../../../runs/plans/plan.ts'
+import type { LinkedPart, Plan, PlanPart, StoryPart } from '../../../runs/plans/plan.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { hasPrediction } from './activities.ts'
 
@@ -13,6 +13,6 @@ export function openingStory(part: PlanPart): StoryPart | null {
 }
 
 /** Like `partLink`, for someone who follows the plan. */
-export function openingLink(part: PlanPart, lang: Language, plan?: Pick<Plan, 'id'>): string {
+export function openingLink(part: LinkedPart, lang: Language, plan?: Pick<Plan, 'id'>): string {
   return partLink(openingStory(part) ?? part, lang, plan)
 }

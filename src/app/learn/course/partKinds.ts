@@ -9,5 +9,7 @@ export const PART_KIND_NAMES: Readonly<Record<PlanPart['kind'], LocalizedText>> 
   challenge: { en: 'Challenge', fr: 'Défi' },
   practice: { en: 'Exam practice', fr: 'Entraînement à l’examen' },
   exercise: { en: 'Programming exercise', fr: 'Exercice de programmation' },
+  lesson: { en: 'Lesson', fr: 'Leçon' },
+  slide: { en: 'Slide', fr: 'Diapositive' },
   run: { en: 'Saved run', fr: 'Exécution enregistrée' },
 }

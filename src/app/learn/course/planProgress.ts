@@ -1,13 +1,22 @@
 // How far the learner is in a course plan, and what to do next.
 
 import type { Card, Pattern } from '../../../pattern-api/definePattern.ts'
-import { patternOfLesson } from '../../../runs/links/lessonLink.ts'
+import { lessonLink, patternOfLesson } from '../../../runs/links/lessonLink.ts'
 import { writeWalkthroughLink } from '../../../runs/links/walkthroughLink.ts'
 import { digest } from '../../../runs/plans/digest.ts'
-import { DEFAULT_MINUTES, type Plan, type PlanPart } from '../../../runs/plans/plan.ts'
+import { lessonIdOf } from '../../../runs/plans/partLink.ts'
+import {
+  DEFAULT_MINUTES,
+  isLinked,
+  type LinkedPart,
+  type Plan,
+  type PlanPart,
+  type SimulationPart,
+} from '../../../runs/plans/plan.ts'
 import {
   challengeKey,
   exerciseKey,
+  lessonKey,
   listNewestFirst,
   type Progress,
   type ProgressKey,
@@ -23,7 +32,7 @@ import { openingLink } from './openingStory.ts'
 import { plannedStories } from './plans.ts'
 
 /** A part has the same key in every plan that includes it, so work done in one plan counts in the others. */
-export function partKey(part: PlanPart): ProgressKey {
+export function partKey(part: LinkedPart): ProgressKey {
   switch (part.kind) {
     case 'story':
       return storyKey(part.pattern, part.id)
@@ -34,6 +43,8 @@ export function partKey(part: PlanPart): ProgressKey {
       return practiceKey(part.pattern, part.id)
     case 'exercise':
       return exerciseKey(part.id)
+    case 'lesson':
+      return lessonKey(lessonIdOf(part))
     case 'task':
       // Teachers may set different tasks on one situation.
       return `task:${part.pattern}/${part.id}${hasBuiltInWording(part) ? '' : `/${digest(part.instructions.en)}`}`
@@ -42,24 +53,25 @@ export function partKey(part: PlanPart): ProgressKey {
   }
 }
 
-export function isPartDone(part: PlanPart, { done }: Progress): boolean {
+export function isPartDone(part: LinkedPart, { done }: Progress): boolean {
   return partKey(part) in done
 }
 
 export function hasStarted(parts: readonly PlanPart[], progress: Progress): boolean {
-  return parts.some((part) => isPartDone(part, progress) || partKey(part) in progress.places)
+  return parts.filter(isLinked).some((part) => isPartDone(part, progress) || partKey(part) in progress.places)
 }
 
-/** Returns the index of the part that the learner left most recently, else of the first one not done, else -1. */
+/** Returns the index of the part that the learner left most recently, else of the first one not done, else -1. Slides do not count. */
 export function indexToContinue(parts: readonly PlanPart[], progress: Progress): number {
-  const keys = parts.map(partKey)
+  const keys = parts.map((part) => (isLinked(part) ? partKey(part) : null))
   const left = listNewestFirst(progress.places).find(([key]) => keys.includes(key))
-  return left ? keys.indexOf(left[0]) : keys.findIndex((key) => !(key in progress.done))
+  return left ? keys.indexOf(left[0]) : keys.findIndex((key) => key !== null && !(key in progress.done))
 }
 
-/** Like `openingLink`, but a story opens at the step where the learner stopped. */
-export function resumeLink(part: PlanPart, { places }: Progress, lang: Language, plan?: Pick<Plan, 'id'>): string {
+/** Like `openingLink`, but a story or a whole lesson opens where the learner stopped. */
+export function resumeLink(part: LinkedPart, { places }: Progress, lang: Language, plan?: Pick<Plan, 'id'>): string {
   const place = places[partKey(part)]
+  if (part.kind === 'lesson' && place) return lessonLink(part.id, part.section ?? place.part)
   if (part.kind !== 'story' || !place) return openingLink(part, lang, plan)
   return writeWalkthroughLink(part.pattern, { id: part.id, stepId: place.part, ...(plan && { plan: plan.id }) })
 }
@@ -78,8 +90,8 @@ export function suggestNextStory(
   finished: ProgressKey,
   progress: Progress,
   catalogue: readonly Card[],
-  ownParts: readonly PlanPart[] = [],
-): PlanPart | undefined {
+  ownParts: readonly SimulationPart[] = [],
+): SimulationPart | undefined {
   const [id = ''] = splitKey(finished).ids
   const patternId = patternOfLesson(id) ?? id
   const candidates = [
@@ -91,18 +103,18 @@ export function suggestNextStory(
 }
 
 /** Returns a pattern's stories and challenges. */
-export function partsOf({ card, walkthroughs = [], challenges }: Pattern): readonly PlanPart[] {
+export function partsOf({ card, walkthroughs = [], challenges }: Pattern): readonly SimulationPart[] {
   const common = { pattern: card.id, minutes: DEFAULT_MINUTES }
   return [
     ...walkthroughs.map(
-      (story): PlanPart => ({ ...common, kind: 'story', id: story.id, title: walkthroughTitle(card.id, story) }),
+      (story): SimulationPart => ({ ...common, kind: 'story', id: story.id, title: walkthroughTitle(card.id, story) }),
     ),
-    ...challenges.map(({ id, title }): PlanPart => ({ ...common, kind: 'challenge', id, title })),
+    ...challenges.map(({ id, title }): SimulationPart => ({ ...common, kind: 'challenge', id, title })),
   ]
 }
 
 /** Returns a story as a part. One that is in no built-in plan takes its pattern's title. */
-export function storyPart(card: Pick<Card, 'id' | 'title'>, id: string): PlanPart {
+export function storyPart(card: Pick<Card, 'id' | 'title'>, id: string): SimulationPart {
   const title = walkthroughTitle(card.id, { id, title: card.title })
   return { kind: 'story', pattern: card.id, id, title, minutes: DEFAULT_MINUTES }
 }

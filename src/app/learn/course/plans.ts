@@ -1,7 +1,7 @@
 import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import type { ExerciseCard } from '../../../exercises/exercise.ts'
 import { exerciseCards } from '../../../exercises/registry.ts'
-import type { ExercisePart, Plan, StoryPart } from '../../../runs/plans/plan.ts'
+import type { BuiltInPlan, ExercisePart, Plan, StoryPart } from '../../../runs/plans/plan.ts'
 import { activity } from './activities.ts'
 import { buildClasses } from './classes.ts'
 import { practice } from './practiceParts.ts'
@@ -24,7 +24,7 @@ export const blankPage: ExercisePart = { kind: 'exercise', ...BLANK_PAGE, minute
  * The plans in teaching order, from the primer to the microservices shop that combines the patterns. Each alternates
  * watching and doing, with at most two stories in a row. The programming exercises have a plan of their own.
  */
-export const topicPlans: readonly Plan[] = [
+export const topicPlans: readonly BuiltInPlan[] = [
   {
     id: 'failures',
     title: { en: 'Resilience and fault tolerance', fr: 'Résilience et tolérance aux pannes' },
@@ -567,7 +567,7 @@ export const plannedStories: readonly StoryPart[] = topicPlans.flatMap(({ parts 
 
 export const classPlans = buildClasses(plannedStories)
 
-export const plans: readonly Plan[] = [...topicPlans, ...classPlans]
+export const plans: readonly BuiltInPlan[] = [...topicPlans, ...classPlans]
 
 /** A textbook chapter's plan has an id such as `ddia-1-ch5`, or `ddia-1-ch9b` for its second class. */
 export function isChapterPlanId(id: string | null | undefined): id is string {
@@ -576,7 +576,7 @@ export function isChapterPlanId(id: string | null | undefined): id is string {
 
 /** True if the plan's id opens it in anyone's browser. */
 export function isBuiltIn(plan: Plan): boolean {
-  return plans.includes(plan) || isChapterPlanId(plan.id)
+  return plans.some((builtIn) => builtIn === plan) || isChapterPlanId(plan.id)
 }
 
 /** `path` is `pattern/walkthrough`. `en` and `fr` are the question that the story answers, in each language. */

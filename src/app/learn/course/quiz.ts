@@ -8,9 +8,15 @@ export const QUIZ_TITLE = { en: 'Test yourself', fr: 'Testez-vous' }
 
 export type QuizPart = StoryPart | PracticePart
 
-export const quizPartKey = ({ kind, pattern, id }: QuizPart) => `${kind}:${pattern}/${id}`
+export function quizPartKey(part: QuizPart): string {
+  const key = `${part.kind}:${part.pattern}/${part.id}`
+  return part.kind === 'story' && part.step ? `${key}/${part.step}` : key
+}
 
-/** Returns the plan's practice, its stories and the predictions that open its activities, each once. A chapter's extras count. */
+/**
+ * Returns the plan's practice, its stories and the predictions that open its activities. A chapter's extras count. Only a
+ * story can be there twice, from different steps.
+ */
 export function quizParts({ parts, extras = [] }: Pick<Plan, 'parts' | 'extras'>): readonly QuizPart[] {
   const asking = [...parts, ...extras].flatMap((part) => (part.kind === 'practice' ? part : (openingStory(part) ?? [])))
   const keys = asking.map(quizPartKey)

@@ -1,10 +1,12 @@
 // A guide is a short lesson that compares related patterns, and helps to choose one. The interface calls it a comparison,
 // a word that the code keeps for two runs side by side. Its text is in the folder named after its id.
+
 import type { Family } from '../../../pattern-api/definePattern.ts'
+import type { GUIDE_IDS } from '../../../runs/links/lessonIds.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 
 export interface Guide {
-  readonly id: string
+  readonly id: (typeof GUIDE_IDS)[number]
   /** The family under which the catalogue lists it. */
   readonly family: Family
   /** The patterns that it compares. Their lessons link to it. */

@@ -1,4 +1,6 @@
-// The end of a lesson: the pattern's stories, practice, challenges and exercises, its lab, and the next lesson.
+// The end of a lesson: the pattern's stories, practice, challenges and exercises, its lab, and the next lesson or, in a
+// course plan, the next part.
+
 import { loadPattern, PATTERN_NOT_LOADED } from '../../../patterns/loadPattern.ts'
 import { lessonLink, patternOfLesson } from '../../../runs/links/lessonLink.ts'
 import { LESSONS_LINK } from '../../../session/navigation/router.ts'
@@ -6,6 +8,9 @@ import { Icon } from '../../../view/icons.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useCatalogue } from '../../ui/state/useCatalogue.ts'
 import { sortByFamily } from '../cards/order.ts'
+import { planLink, useFollowedPosition } from '../course/navigation.ts'
+import { PartAnchor } from '../course/PartAnchor.tsx'
+import { nextTexts } from '../course/texts.ts'
 import { ChallengeList } from './ChallengeList.tsx'
 import { ExerciseList } from './ExerciseList.tsx'
 import { LoadError } from './LoadError.tsx'
@@ -26,6 +31,9 @@ export function NextSteps({ lessonId, onOpenLab }: { readonly lessonId: string; 
   const catalogue = sortByFamily(useCatalogue())
   const lessons = catalogue.length > 0 ? listLessons(catalogue) : []
   const next = lessons[lessons.findIndex(({ id }) => id === lessonId) + 1]
+  const planTexts = useTexts(nextTexts)
+  const position = useFollowedPosition()
+  const nextPart = position?.plan.parts[position.index + 1]
   return (
     <div className={css.steps}>
       {retry && <LoadError message={text(PATTERN_NOT_LOADED)} retry={retry} />}
@@ -48,7 +56,21 @@ export function NextSteps({ lessonId, onOpenLab }: { readonly lessonId: string; 
           <Icon name="document" size={18} />
           {texts.allLessons}
         </a>
-        {next && (
+        {position && nextPart && (
+          <PartAnchor className={css.card} plan={position.plan} index={position.index + 1}>
+            <Icon name="arrowRight" size={18} />
+            <span>
+              <small>{planTexts.part}</small> <span>{text(nextPart.title)}</span>
+            </span>
+          </PartAnchor>
+        )}
+        {position && !nextPart && (
+          <a className={css.card} href={planLink(position.plan)}>
+            <Icon name="arrowRight" size={18} />
+            {planTexts.backToPlan}
+          </a>
+        )}
+        {!position && next && (
           <a className={css.card} href={lessonLink(next.id)}>
             <Icon name="arrowRight" size={18} />
             <span>

@@ -1,13 +1,10 @@
 // Lists every lesson, and says where its files are. The page, the build and the tests all use it.
 import type { Card, PatternPart } from '../../../pattern-api/definePattern.ts'
 import { card as primer } from '../../../patterns/primer/content/card.ts'
-import { registry } from '../../../patterns/registry.ts'
-import { findLessonId, PART_LESSONS, patternOfLesson } from '../../../runs/links/lessonLink.ts'
+import { findLessonId, patternOfLesson } from '../../../runs/links/lessonLink.ts'
 import { guides } from '../guides/guides.ts'
 
 export type LessonCard = Pick<Card, 'id' | 'title' | 'summary'>
-
-export const LESSON_IDS: readonly string[] = [primer, ...registry, ...PART_LESSONS, ...guides].map(({ id }) => id)
 
 /** Returns a pattern's lesson, and those of its parts that have one. */
 export function lessonsOf<C extends Pick<Card, 'id' | 'parts'>>(card: C): readonly (C | PatternPart)[] {

@@ -6,7 +6,7 @@ import { exerciseCards } from '../../../exercises/registry.ts'
 import type { Card } from '../../../pattern-api/definePattern.ts'
 import { loadPattern } from '../../../patterns/loadPattern.ts'
 import { patternOfLesson } from '../../../runs/links/lessonLink.ts'
-import { DEFAULT_MINUTES, type PlanPart } from '../../../runs/plans/plan.ts'
+import { DEFAULT_MINUTES, type SimulationPart } from '../../../runs/plans/plan.ts'
 import { listNewestFirst, type Progress, splitKey } from '../../../runs/progress/progress.ts'
 import { DESIGN_ID } from '../../../runs/subjects/designOfRun.ts'
 import { partsOf } from '../course/planProgress.ts'
@@ -22,11 +22,11 @@ export function startedTopics({ done, places, answers }: Progress): readonly str
 }
 
 /** Returns a topic's stories, challenges, tasks and exercises. Rejects if its pattern cannot be downloaded. */
-export async function loadTopicParts(topic: string): Promise<readonly PlanPart[]> {
+export async function loadTopicParts(topic: string): Promise<readonly SimulationPart[]> {
   const toParts = (
     kind: 'story' | 'challenge' | 'checkedTask' | 'exercise',
     cards: readonly Pick<Card, 'id' | 'title'>[],
-  ) => cards.map(({ id, title }): PlanPart => ({ kind, pattern: topic, id, title, minutes: DEFAULT_MINUTES }))
+  ) => cards.map(({ id, title }): SimulationPart => ({ kind, pattern: topic, id, title, minutes: DEFAULT_MINUTES }))
   if (topic === DESIGN_ID) return [...toParts('story', outageCards), ...toParts('challenge', designChallengeCards)]
   const pattern = await loadPattern(topic)
   const exercises = exerciseCards.filter((card) => card.pattern === topic)

@@ -1,9 +1,9 @@
 // The glossary, the lessons and the textbooks' chapters, which a search downloads once the user starts typing.
 
 import type { Term } from '../../../pattern-api/term.ts'
+import { LESSON_IDS } from '../../../runs/links/lessonIds.ts'
 import type { Textbook } from '../course/chapters/textbooks.ts'
 import { loadAllTerms } from '../glossary/loadGlossary.ts'
-import { LESSON_IDS } from '../lesson/lessonList.ts'
 import { lessonLoader } from '../lesson/lessonLoader.ts'
 import { indexLesson, type Paragraph } from './lessonSearch.ts'
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../patterns/catalogue.ts'
 import { practiceCards } from '../../../practice/cards.ts'
+import { LESSON_IDS } from '../../../runs/links/lessonIds.ts'
 import { lessonLink, practiceLink } from '../../../runs/links/lessonLink.ts'
 import { readTextbookLink, textbookLink } from '../course/chapters/textbookLinks.ts'
 import { type Chapter, SECTIONS, textbooks } from '../course/chapters/textbooks.ts'
 import { plannedStories } from '../course/plans.ts'
-import { LESSON_IDS } from '../lesson/lessonList.ts'
 import { lessonLoader } from '../lesson/lessonLoader.ts'
 import { type Material, materialOf } from './material.ts'
 

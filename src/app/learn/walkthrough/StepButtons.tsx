@@ -9,6 +9,7 @@ import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { challengeTexts } from '../challenges/texts.ts'
+import { firstOpenStep } from '../course/navigation.ts'
 import { roleInReview, useQuestionReview } from '../progress/review.ts'
 import { progressTexts } from '../progress/texts.ts'
 import { continueAfterEnding } from './exit.ts'
@@ -60,7 +61,7 @@ export function StepButtons({ walkthrough, stepRef }: Props) {
         aria-label={m.walkthrough.back}
         title={m.walkthrough.back}
         aria-keyshortcuts="ArrowLeft"
-        disabled={stepRef.step === 0 && phase !== 'ended'}
+        disabled={stepRef.step === firstOpenStep() && phase !== 'ended'}
         onClick={goBack}
       >
         <span className={css.flipped}>

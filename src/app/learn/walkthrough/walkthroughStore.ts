@@ -1,6 +1,7 @@
 // Drives a walkthrough. Each step shows its lead-in, plays a span of the open run, then shows its text and perhaps a
 // question. The session holds the current step and the playhead, so this store only holds the text on screen and the
 // user's answers.
+
 import { create } from 'zustand'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { challengeAfterStory, findStory } from '../../../pattern-api/prediction.ts'
@@ -21,6 +22,7 @@ import type { Side } from '../../../session/side.ts'
 import { recording, useSession } from '../../../session/store.ts'
 import { twin } from '../../../session/twin.ts'
 import { screenHas } from '../../ui/state/screenMode.ts'
+import { firstOpenStep } from '../course/navigation.ts'
 import { startActivity } from '../course/startActivity.ts'
 import { reviewNextQuestion, roleInReview } from '../progress/review.ts'
 
@@ -107,7 +109,12 @@ function syncActiveStep(reducedMotion: boolean): void {
   const { walkthrough: stepRef, pattern, pendingPatternId, outdated } = useSession.getState()
   const walkthrough = walkthroughOf(pattern, stepRef)
   if (!stepRef || !walkthrough || pendingPatternId !== null) return
-  if (activeStep?.stepRef !== stepRef) enterStep(stepRef, walkthrough, reducedMotion)
+  if (activeStep?.stepRef !== stepRef) {
+    const firstStep = firstOpenStep()
+    // The learner's place in a story is shared by all plans, so it can lie before the step where this one starts.
+    if (stepRef.step < firstStep) return goToStep(firstStep, 'afterLeadIn')
+    enterStep(stepRef, walkthrough, reducedMotion)
+  }
   if (!activeStep || useWalkthroughStore.getState().phase !== 'playing') return
   // Do not start while the recording is outdated, because the newly opened run will reset the playhead.
   if (!activeStep.span && !outdated) startPlayback(walkthrough, activeStep)
@@ -118,10 +125,10 @@ function syncActiveStep(reducedMotion: boolean): void {
 }
 
 function enterStep(stepRef: StepRef, walkthrough: Walkthrough, reducedMotion: boolean): void {
+  const isFirstStep = stepRef.step === firstOpenStep()
   // Entering a step from a link, the lab or another story jumps to its end, unless it is the first step.
-  const isDirectEntry = (activeStep === null || walkthroughInStore !== walkthrough) && stepRef.step > 0
-  const keepsState =
-    resumesNextStep || (walkthroughInStore === walkthrough && (activeStep !== null || stepRef.step > 0))
+  const isDirectEntry = (activeStep === null || walkthroughInStore !== walkthrough) && !isFirstStep
+  const keepsState = resumesNextStep || (walkthroughInStore === walkthrough && (activeStep !== null || !isFirstStep))
   const { phase } = useWalkthroughStore.getState()
   const jumpsToEnd = resumesNextStep ? phase !== 'playing' : nextStart === 'atEnd' || isDirectEntry
   walkthroughInStore = walkthrough
@@ -193,7 +200,9 @@ function finishStep(walkthrough: Walkthrough, { stepRef, phaseAfterReplay }: Act
 }
 
 function publishNarration(walkthrough: Walkthrough, { step }: StepRef, { to }: StepSpan): StepNarration {
-  const narration = { step, ...stepTextsOf(walkthrough, step, instantAt(currentRuns(), to)) }
+  const texts = stepTextsOf(walkthrough, step, instantAt(currentRuns(), to))
+  // A question that a plan has skipped gets no answer.
+  const narration = { step, ...texts, ...(step === firstOpenStep() && { outcomes: null }) }
   useWalkthroughStore.setState({ narration })
   return narration
 }
@@ -281,7 +290,7 @@ export function goBack(): void {
   if (!stepRef) return
   if (phase === 'ended' || (phase === 'asking' && narration?.outcomes))
     useWalkthroughStore.setState({ phase: 'explaining' })
-  else if (stepRef.step > 0) goToStep(stepRef.step - 1, 'atEnd')
+  else if (stepRef.step > firstOpenStep()) goToStep(stepRef.step - 1, 'atEnd')
 }
 
 /** Opens the step that was left for a “what if?”, with its question and the answers so far. */

@@ -1,4 +1,5 @@
 // The screen of a lesson: the essay or its practice questions, under the same top bar as the pattern's lab. No run is open.
+
 import { useEffect, useMemo } from 'react'
 import type { Card } from '../../../pattern-api/definePattern.ts'
 import { unknownPattern } from '../../../patterns/loadPattern.ts'
@@ -6,13 +7,16 @@ import { findLessonId } from '../../../runs/links/lessonLink.ts'
 import { START_HASH } from '../../../session/navigation/router.ts'
 import type { LessonVisit } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
+import { useFollowedPosition } from '../../learn/course/navigation.ts'
 import { Lesson } from '../../learn/lesson/Lesson.tsx'
 import { listLessons } from '../../learn/lesson/lessonList.ts'
+import { PlanBar } from '../../teach/plans/PlanBar.tsx'
 import { useMessages, useText } from '../../ui/i18n/messages.ts'
-import { lazyPanel } from '../../ui/lazy/lazyComponent.tsx'
+import { lazyComponent, lazyPanel } from '../../ui/lazy/lazyComponent.tsx'
 import { Notices } from '../../ui/notices/Notices.tsx'
 import { useSaveOffline } from '../../ui/offline/useSaveOffline.ts'
 import { showLeftTab } from '../../ui/state/panels.ts'
+import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { type LeftTab, select, useUiStore } from '../../ui/state/uiStore.ts'
 import { useCatalogue } from '../../ui/state/useCatalogue.ts'
 import { Dialogs } from '../dialogs/Dialogs.tsx'
@@ -23,6 +27,10 @@ import css from './LessonScreen.module.css'
 import { useLightPrint } from './useLightPrint.ts'
 
 const LazyPractice = lazyPanel(async () => (await import('./PracticeScreen.tsx')).PracticeScreen)
+
+const LazyProjectedText = lazyComponent(
+  async () => (await import('../../teach/projector/ProjectedText.tsx')).ProjectedText,
+)
 
 export function LessonScreen() {
   const visit = useSession((session) => session.lesson)
@@ -56,6 +64,8 @@ function LessonPage({ visit }: { readonly visit: LessonVisit }) {
   const lessonId = findLessonId(visit.id) ?? visit.id
   const card = listLessons(catalogue).find(({ id }) => id === lessonId)
   const visitAtPart = useMemo(() => withPartSection(visit, catalogue), [visit, catalogue])
+  const position = useFollowedPosition()
+  const isProjected = useScreenHas('slides')
   const title = card ? m.page.title(text(card.title)) : 'Faultline'
   useEffect(() => {
     document.title = title
@@ -67,6 +77,7 @@ function LessonPage({ visit }: { readonly visit: LessonVisit }) {
         <a href={START_HASH}>{m.topBar.home}</a>
       </main>
     )
+  if (isProjected && position && !visit.practice) return <LazyProjectedText position={position} />
   const openLab = (tab: LeftTab) => {
     if (tab !== 'lab') showLeftTab(tab)
     visit.openLab()
@@ -77,7 +88,14 @@ function LessonPage({ visit }: { readonly visit: LessonVisit }) {
       {visit.practice ? (
         <LazyPractice key={visit.entryId} visit={visit} />
       ) : (
-        <Lesson key={card.id} card={card} visit={visitAtPart} onOpenLab={() => openLab('lab')} />
+        <>
+          {position && (
+            <div className={css.planBar}>
+              <PlanBar />
+            </div>
+          )}
+          <Lesson key={card.id} card={card} visit={visitAtPart} onOpenLab={() => openLab('lab')} />
+        </>
       )}
     </>
   )

@@ -17,6 +17,7 @@ import { showNextView } from '../../display/views/views.ts'
 import { startNewNote } from '../../lab/notes/startNewNote.ts'
 import { stageActionTexts } from '../../lab/stage/menu/texts.ts'
 import { performAction, performTool } from '../../lab/stage/performAction.ts'
+import { currentPlanPosition } from '../../learn/course/navigation.ts'
 import { endWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { openProjector } from '../../teach/projector/projectorMode.ts'
 import { toLocalizedText } from '../../ui/i18n/messages.ts'
@@ -97,6 +98,7 @@ function isAvailable(combination: string): boolean {
   if (!screenHas('palette') && (combination === 'Ctrl k' || combination === '/')) return false
   // A projected practice question has no run.
   if (combination === 'Escape' && screenHas('slides')) return true
+  if (!run && combination === 'Shift p') return currentPlanPosition() !== null
   if (!run) return SHORTCUTS_WITHOUT_RUN.has(combination)
   return !isBuilding() || combination.startsWith('Ctrl') || SHORTCUTS_WITHOUT_RUN.has(combination)
 }

@@ -87,9 +87,7 @@ const LazyStatementPage = lazyScreen(async () => (await import('./StatementPage.
   preload: false,
 })
 
-const ProjectedCover = lazyComponent(
-  async () => (await import('../../teach/projector/ProjectedCover.tsx')).ProjectedCover,
-)
+const ProjectedPlan = lazyComponent(async () => (await import('../../teach/projector/ProjectedPlan.tsx')).ProjectedPlan)
 
 export function StartPage() {
   const [hash] = useHash()
@@ -118,7 +116,7 @@ export function StartPage() {
   if (isProjected)
     return (
       <>
-        {!isPlanLoading && <ProjectedCover />}
+        {!isPlanLoading && <ProjectedPlan hash={hash} />}
         <Dialogs pattern={null} run={null} />
       </>
     )

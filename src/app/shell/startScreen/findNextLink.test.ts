@@ -29,3 +29,20 @@ test('a learner who has only answered a question is offered to start the primer,
 test('Continue stays in the plan that the learner follows', () => {
   expect(linkAfter('story:write-ahead-log/it-said-saved', 'data')).toBe('#/write-ahead-log?challenge=saved-then-gone')
 })
+
+test('Continue passes over a plan’s slides, and a lesson that was read elsewhere counts in it', () => {
+  const common = { title: { en: 'A', fr: 'A' }, minutes: 5 }
+  const slide = { ...common, kind: 'slide' } as const
+  const parts = [
+    slide,
+    { ...common, kind: 'lesson', id: 'cqrs', section: 'costs' },
+    slide,
+    { ...common, kind: 'story', pattern: 'saga', id: 'half-done', step: 'stuck' },
+  ] as const
+  // That section has moved to the lesson on event sourcing.
+  const progress = { ...NO_PROGRESS, done: { 'lesson:event-sourcing': { at: 1 } } }
+  expect(findNextLink({ progress, catalogue, myPlans: [{ ...common, id: 'my-1', parts }], lang: 'en' })).toMatchObject({
+    href: '#/saga?story=half-done&step=stuck&plan=my-1',
+    position: { index: 3 },
+  })
+})

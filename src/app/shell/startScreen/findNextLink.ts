@@ -2,7 +2,7 @@
 
 import type { Card, Pattern } from '../../../pattern-api/definePattern.ts'
 import { lessonLink } from '../../../runs/links/lessonLink.ts'
-import type { Plan, PlanPart } from '../../../runs/plans/plan.ts'
+import { type BuiltInPlan, isLinked, type LinkedPart, type Plan } from '../../../runs/plans/plan.ts'
 import {
   listNewestFirst,
   type Place,
@@ -54,7 +54,7 @@ export function findNextLink(context: Context): NextLink | null {
   const [lastPlace] = places
   if (lastPlace && lastPlace.at > lastDoneAt) return lastPlace.link
 
-  const linkTo = (part: PlanPart, plan?: Plan): NextLink => ({
+  const linkTo = (part: LinkedPart, plan?: Plan): NextLink => ({
     href: resumeLink(part, progress, lang, plan),
     title: part.title,
   })
@@ -62,7 +62,7 @@ export function findNextLink(context: Context): NextLink | null {
   const linkInto = (plan: Plan): NextLink[] => {
     const index = indexToContinue(plan.parts, progress)
     const part = plan.parts[index]
-    return part ? [{ ...linkTo(part, plan), position: { plan, index } }] : []
+    return part && isLinked(part) ? [{ ...linkTo(part, plan), position: { plan, index } }] : []
   }
   // Nearly every story is in a built-in plan, so finishing one does not show that the learner follows that plan.
   const isStory = splitKey(lastDone).kind === 'story'
@@ -71,7 +71,7 @@ export function findNextLink(context: Context): NextLink | null {
     ...(followedPlan ? [followedPlan] : []),
     ...builtInPlans.filter((plan) => !isStory || isTakenInOrder(plan, lastDone, progress)),
   ]
-    .filter(({ parts }) => parts.some((part) => partKey(part) === lastDone))
+    .filter(({ parts }) => parts.filter(isLinked).some((part) => partKey(part) === lastDone))
     .flatMap(linkInto)
   if (inPlan) return inPlan
   const story = suggestNextStory(lastDone, progress, catalogue, lastPattern ? partsOf(lastPattern) : [])
@@ -79,7 +79,7 @@ export function findNextLink(context: Context): NextLink | null {
 }
 
 /** True if the learner has come to this part through all the earlier ones. */
-function isTakenInOrder({ parts }: Plan, key: ProgressKey, progress: Progress): boolean {
+function isTakenInOrder({ parts }: BuiltInPlan, key: ProgressKey, progress: Progress): boolean {
   const index = parts.map(partKey).indexOf(key)
   return index > 0 && parts.slice(0, index).every((part) => isPartDone(part, progress))
 }

@@ -1,7 +1,7 @@
 // Lists all tasks, challenges, exercises and practice, from which a teacher copies the links to hand out.
 import { useState } from 'react'
 import { partLink } from '../../../runs/plans/partLink.ts'
-import { PLAN_LIMITS, type PlanPart } from '../../../runs/plans/plan.ts'
+import { PLAN_LIMITS, type SimulationPart } from '../../../runs/plans/plan.ts'
 import { PRACTICE_LINK } from '../../../session/navigation/router.ts'
 import { LocalhostWarning } from '../../lab/share/LocalhostWarning.tsx'
 import { pageUrl } from '../../lab/share/pageUrl.ts'
@@ -29,10 +29,10 @@ export function HomeworkList({ hidden }: { readonly hidden: boolean }) {
   // An empty filter matches everything.
   const [kind, setKind] = useState('')
   const [difficulty, setDifficulty] = useState('')
-  const [selected, setSelected] = useState<readonly PlanPart[]>([])
+  const [selected, setSelected] = useState<readonly SimulationPart[]>([])
   const [hasCopied, setCopied] = useState(false)
-  const urlOf = (part: PlanPart) => pageUrl(partLink(part, language))
-  const toggle = (part: PlanPart) =>
+  const urlOf = (part: SimulationPart) => pageUrl(partLink(part, language))
+  const toggle = (part: SimulationPart) =>
     setSelected(selected.includes(part) ? selected.filter((other) => other !== part) : [...selected, part])
   const makePlan = () => {
     closeDialog()

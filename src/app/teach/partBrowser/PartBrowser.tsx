@@ -1,7 +1,7 @@
 // A filterable list of stories, tasks, challenges or exercises, grouped by pattern or by chapter. Each title opens in a new tab.
 import { type ReactNode, useCallback, useEffect, useState } from 'react'
 import { partLink } from '../../../runs/plans/partLink.ts'
-import type { PlanPart } from '../../../runs/plans/plan.ts'
+import type { SimulationPart } from '../../../runs/plans/plan.ts'
 import { TEXTBOOKS_LINK } from '../../../session/navigation/router.ts'
 import { listClassParts } from '../../learn/course/chapters/chapterPlans.ts'
 import { filterLibrary, type LibraryEntry, type LibraryGroup, loadLibrary } from '../../learn/course/library.ts'
@@ -22,7 +22,7 @@ interface Props {
   readonly marksClassParts?: boolean
   readonly initialQuery?: string
   include(entry: LibraryEntry): boolean
-  renderActions(part: PlanPart): ReactNode
+  renderActions(part: SimulationPart): ReactNode
 }
 
 export function PartBrowser({

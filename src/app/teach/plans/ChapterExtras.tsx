@@ -1,6 +1,6 @@
 // What follows a textbook chapter's plan: its other class, its lessons, and the material that is in no class.
 import { partLink } from '../../../runs/plans/partLink.ts'
-import type { Plan } from '../../../runs/plans/plan.ts'
+import { isLinked, type Plan } from '../../../runs/plans/plan.ts'
 import { cardOfPart } from '../../learn/cards/cards.ts'
 import { findChapterOfPlan } from '../../learn/course/chapters/chapterPlans.ts'
 import { chapterPlanIds, textbookLink } from '../../learn/course/chapters/textbookLinks.ts'
@@ -22,7 +22,7 @@ export function ChapterExtras({ plan }: { readonly plan: Plan }) {
   const found = findChapterOfPlan(plan.id)
   if (!found) return null
   const planIds = chapterPlanIds(found)
-  const taught = planIds.flatMap((id) => findPlan(id)?.parts.map(partKey) ?? [])
+  const taught = planIds.flatMap((id) => findPlan(id)?.parts.filter(isLinked).map(partKey) ?? [])
   const extras = plan.extras?.filter((part) => !taught.includes(partKey(part))) ?? []
   return (
     <section className={css.extras}>

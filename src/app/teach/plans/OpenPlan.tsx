@@ -2,7 +2,7 @@
 import { isPlanLink } from '../../../runs/plans/isPlan.ts'
 import { START_HASH } from '../../../session/navigation/router.ts'
 import { usePlan } from '../../learn/course/followedPart.ts'
-import { editPlanLink, planIdFromHash, teacherPlanLink } from '../../learn/course/navigation.ts'
+import { editPlanLink, findSlidePosition, planIdFromHash, teacherPlanLink } from '../../learn/course/navigation.ts'
 import { useMyPlans } from '../../learn/course/planStore.ts'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { toLocalizedText, useMessages } from '../../ui/i18n/messages.ts'
@@ -32,7 +32,15 @@ export function OpenPlan({ hash, replaceHash }: Props) {
   if (!plan) return <PlanProblem why={PLAN_NOT_KEPT} onClose={close} />
   if (hash === editPlanLink(plan) && myPlans.includes(plan))
     return <PlanEditor key={id} plan={plan} onDone={() => replaceHash(teacherPlanLink(plan))} onDeleted={close} />
-  return <PlanDialog key={id} plan={plan} isForTeacher={hash === teacherPlanLink(plan)} onClose={close} />
+  return (
+    <PlanDialog
+      key={id}
+      plan={plan}
+      isForTeacher={hash === teacherPlanLink(plan)}
+      slideIndex={findSlidePosition(hash)?.index}
+      onClose={close}
+    />
+  )
 }
 
 function PlanLoading({ onClose }: { onClose(): void }) {

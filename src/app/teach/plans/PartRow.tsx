@@ -1,13 +1,19 @@
 // One part in the plan editor. It is moved with its buttons, or by dragging its number.
+
 import { type DragEvent, useState } from 'react'
-import type { PlanPart } from '../../../runs/plans/plan.ts'
-import { cardOfPart } from '../../learn/cards/cards.ts'
+import { findStory } from '../../../pattern-api/prediction.ts'
+import { firstStepOf } from '../../../runs/plans/firstStep.ts'
+import { isLinked, type PlanPart } from '../../../runs/plans/plan.ts'
+import { loadStoryPattern } from '../../../runs/walkthroughs/loadStoryPattern.ts'
 import { PART_KIND_NAMES } from '../../learn/course/partKinds.ts'
+import { createDownloadHook } from '../../learn/lesson/useDownload.ts'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useCatalogue } from '../../ui/state/useCatalogue.ts'
 import { MinutesField, OptionalTextField, RequiredTextField } from './fields.tsx'
 import css from './PlanEditor.module.css'
+import { SlideFields } from './SlideFields.tsx'
+import { subjectOfPart } from './subjectOfPart.ts'
 import { planTexts } from './texts.ts'
 
 /** The drag's data is the index of the part being moved. */
@@ -26,7 +32,13 @@ export function PartRow({ part, index, count, onChange, onMove, onRemove }: Prop
   const m = useMessages()
   const text = useText()
   const texts = useTexts(planTexts)
-  const card = cardOfPart(part, useCatalogue())
+  const catalogue = useCatalogue()
+  const firstStep = useFirstStep(part)
+  const subtitle = [
+    text(PART_KIND_NAMES[part.kind]),
+    isLinked(part) && text(subjectOfPart(part, catalogue).title),
+    firstStep > 0 && texts.fromStep(firstStep + 1),
+  ]
   const [isExpanded, setExpanded] = useState(part.notes !== undefined)
   const [isDropTarget, setDropTarget] = useState(false)
   const acceptDrag = (event: DragEvent) => {
@@ -55,8 +67,9 @@ export function PartRow({ part, index, count, onChange, onMove, onRemove }: Prop
           onChange={(title) => onChange({ ...part, title })}
         />
         <MinutesField value={part.minutes} onChange={(minutes) => onChange({ ...part, minutes })} />
+        {part.kind === 'slide' && <SlideFields part={part} onChange={onChange} />}
         <div className={css.partFooter}>
-          <span className={css.help}>{`${text(PART_KIND_NAMES[part.kind])} · ${text(card.title)}`}</span>
+          <span className={css.help}>{subtitle.filter(Boolean).join(' · ')}</span>
           <IconButton
             icon="note"
             size={18}
@@ -97,4 +110,16 @@ export function PartRow({ part, index, count, onChange, onMove, onRemove }: Prop
       </fieldset>
     </li>
   )
+}
+
+/** The key is the story's pattern and its id, with a space between them. */
+const useStory = createDownloadHook(async (key) => {
+  const [pattern = '', id = ''] = key.split(' ')
+  return findStory(await loadStoryPattern(pattern, id), id)
+})
+
+/** Returns 0 until the story has loaded. */
+function useFirstStep(part: PlanPart): number {
+  const { value: story } = useStory(part.kind === 'story' && part.step ? `${part.pattern} ${part.id}` : null)
+  return story ? firstStepOf(story, part) : 0
 }

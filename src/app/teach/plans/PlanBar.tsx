@@ -31,7 +31,7 @@ const barTexts = {
   },
 }
 
-/** Practice has no run. */
+/** Practice and lessons have no run. */
 export function PlanBar({ run }: { readonly run?: Run }) {
   const m = useMessages()
   const text = useText()
@@ -50,7 +50,7 @@ export function PlanBar({ run }: { readonly run?: Run }) {
       <span className={css.title}>
         {text(part.kind === 'task' || part.kind === 'checkedTask' ? plan.title : part.title)}
       </span>
-      {(part.kind === 'task' || part.kind === 'run' || part.id === BLANK_PAGE.id) && (
+      {(part.kind === 'task' || part.kind === 'run' || (part.kind === 'exercise' && part.id === BLANK_PAGE.id)) && (
         <DoneCheckbox progressKey={partKey(part)} />
       )}
       <button type="button" className={`${controls.icon} ${css.projector}`} {...projectorLabel} onClick={openProjector}>

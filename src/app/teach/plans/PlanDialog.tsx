@@ -1,22 +1,13 @@
 // Shows a course plan, built in or not, with a link to each of its parts.
 
 import { useEffect, useState } from 'react'
-import { exerciseCards } from '../../../exercises/registry.ts'
-import { DIFFICULTY_TITLES } from '../../../exercises/texts.ts'
-import { type Plan, totalMinutes } from '../../../runs/plans/plan.ts'
+import { isLinked, listPoints, type Plan, totalMinutes } from '../../../runs/plans/plan.ts'
 import { Icon } from '../../../view/icons.tsx'
-import { cardOfPart, thumbnailOf } from '../../learn/cards/cards.ts'
-import { Thumbnail } from '../../learn/cards/Thumbnail.tsx'
-import { useHoverPlayer } from '../../learn/cards/useHoverPlayer.ts'
 import { formatMinutes } from '../../learn/course/formatMinutes.ts'
-import type { PartInPlan } from '../../learn/course/navigation.ts'
 import { PartAnchor } from '../../learn/course/PartAnchor.tsx'
-import { PART_KIND_NAMES } from '../../learn/course/partKinds.ts'
-import { hasStarted, indexToContinue, partKey, resumeLink } from '../../learn/course/planProgress.ts'
+import { hasStarted, indexToContinue, resumeLink } from '../../learn/course/planProgress.ts'
 import { hasQuiz, QUIZ_TITLE, quizLink } from '../../learn/course/quiz.ts'
-import { useMissedQuestions } from '../../learn/progress/missedQuestions.ts'
-import { useIsDone, useProgress } from '../../learn/progress/progressStore.ts'
-import { Tick } from '../../learn/progress/Tick.tsx'
+import { useProgress } from '../../learn/progress/progressStore.ts'
 import { progressTexts } from '../../learn/progress/texts.ts'
 import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import controls from '../../ui/components/controls.module.css'
@@ -24,8 +15,8 @@ import { ForTeachers } from '../../ui/components/ForTeachers.tsx'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
-import { useCatalogue } from '../../ui/state/useCatalogue.ts'
 import css from './CoursePlans.module.css'
+import { PartEntry, SlideEntry } from './entries.tsx'
 import { PlanActions } from './PlanActions.tsx'
 import { preloadPlan } from './preloadPlan.ts'
 import { planTexts } from './texts.ts'
@@ -38,10 +29,12 @@ interface Props {
   readonly plan: Plan
   /** True to start with a teacher's buttons unfolded. */
   readonly isForTeacher?: boolean
+  /** The slide that the reader was led to. */
+  readonly slideIndex?: number | undefined
   onClose(): void
 }
 
-export function PlanDialog({ plan, isForTeacher = false, onClose }: Props) {
+export function PlanDialog({ plan, isForTeacher = false, slideIndex, onClose }: Props) {
   const text = useText()
   const texts = useTexts(planTexts)
   useEffect(() => void preloadPlan(plan), [plan])
@@ -73,18 +66,20 @@ export function PlanDialog({ plan, isForTeacher = false, onClose }: Props) {
       </ForTeachers>
       {plan.objectives && (
         <ul className={css.objectives} aria-label={texts.objectives}>
-          {text(plan.objectives)
-            .split(/\n+/)
-            .map((objective) => (
-              <li key={objective}>{objective}</li>
-            ))}
+          {listPoints(text(plan.objectives)).map((objective, index) => (
+            <li key={index}>{objective}</li>
+          ))}
         </ul>
       )}
       {plan.parts.length === 0 && <p className={css.help}>{texts.empty}</p>}
       <ol className={css.steps}>
         {plan.parts.map((part, index) => (
           <li key={index}>
-            <PartEntry plan={plan} index={index} part={part} />
+            {part.kind === 'slide' ? (
+              <SlideEntry plan={plan} index={index} part={part} isCurrent={index === slideIndex} />
+            ) : (
+              <PartEntry plan={plan} index={index} part={part} />
+            )}
             {showsNotes && part.notes && <p className={css.partNotes}>{text(part.notes)}</p>}
           </li>
         ))}
@@ -101,45 +96,12 @@ function StartButton({ plan }: { readonly plan: Plan }) {
   const { progress } = useProgress()
   const index = indexToContinue(plan.parts, progress)
   const part = plan.parts[index]
-  if (!part) return null
+  if (!part || !isLinked(part)) return null
   const href = resumeLink(part, progress, language, plan)
   return (
     <PartAnchor className={`${controls.primary} ${css.start}`} plan={plan} index={index} href={href}>
       <Icon name="play" size={16} />
       <span>{hasStarted(plan.parts, progress) ? texts.continue : texts.start}</span>
-    </PartAnchor>
-  )
-}
-
-function PartEntry({ plan, index, part }: PartInPlan) {
-  const text = useText()
-  const { player, playbackHandlers } = useHoverPlayer()
-  const card = cardOfPart(part, useCatalogue())
-  const difficulty = part.kind === 'exercise' && exerciseCards.find(({ id }) => id === part.id)?.difficulty
-  const isDone = useIsDone(partKey(part))
-  const hasMisses = useMissedQuestions(part.pattern).some(({ story }) => part.kind === 'story' && story === part.id)
-  return (
-    <PartAnchor className={css.step} plan={plan} index={index} {...playbackHandlers}>
-      <span className={css.thumbnail}>
-        <Thumbnail marks={thumbnailOf(card)} player={player} />
-      </span>
-      <span>
-        <strong>{text(part.title)}</strong>
-        <span className={css.subtitle}>
-          {[
-            card.title,
-            part.kind !== 'story' && PART_KIND_NAMES[part.kind],
-            difficulty && DIFFICULTY_TITLES[difficulty],
-          ]
-            .flatMap((name) => (name ? text(name) : []))
-            .join(' · ')}
-        </span>
-      </span>
-      {isDone ? (
-        <Tick hasMisses={hasMisses} />
-      ) : (
-        <span className={css.minutes}>{text(formatMinutes(part.minutes))}</span>
-      )}
     </PartAnchor>
   )
 }

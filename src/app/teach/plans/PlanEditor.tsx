@@ -1,7 +1,7 @@
 // The dialog in which a teacher edits a course plan. Every change is saved as it is made.
 import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { type Plan, type PlanPart, totalMinutes } from '../../../runs/plans/plan.ts'
+import { PLAN_LIMITS, type Plan, type PlanPart, totalMinutes } from '../../../runs/plans/plan.ts'
 import { formatMinutes } from '../../learn/course/formatMinutes.ts'
 import { deletePlan, savePlan } from '../../learn/course/planStore.ts'
 import controls from '../../ui/components/controls.module.css'
@@ -38,6 +38,12 @@ export function PlanEditor({ plan, onDone, onDeleted }: Props) {
   const appendAndReveal = (part: PlanPart) => {
     flushSync(() => add(part))
     planPane.current?.scrollTo({ top: planPane.current.scrollHeight })
+    // A new slide has everything left to write.
+    if (part.kind === 'slide' && parts.length < PLAN_LIMITS.parts) {
+      const title = planPane.current?.querySelector<HTMLInputElement>('li:last-child > fieldset input')
+      title?.focus()
+      title?.select()
+    }
   }
   const discard = () => {
     onDeleted()

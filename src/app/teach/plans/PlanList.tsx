@@ -1,6 +1,6 @@
 // A list of course plans, each with the learner's progress in it. A plan opens in a dialog.
 
-import { type Plan, totalMinutes } from '../../../runs/plans/plan.ts'
+import { isLinked, type Plan, totalMinutes } from '../../../runs/plans/plan.ts'
 import { formatMinutes } from '../../learn/course/formatMinutes.ts'
 import { isPartDone } from '../../learn/course/planProgress.ts'
 import { useProgress } from '../../learn/progress/progressStore.ts'
@@ -24,13 +24,13 @@ function PlanButton({ plan: { title, parts }, onOpen }: { readonly plan: Plan; o
   const text = useText()
   const texts = useTexts(progressTexts)
   const { progress } = useProgress()
-  const areDone = parts.map((part) => isPartDone(part, progress))
+  const areDone = parts.filter(isLinked).map((part) => isPartDone(part, progress))
   const doneCount = areDone.filter(Boolean).length
   return (
     <button type="button" className={css.plan} aria-haspopup="dialog" onClick={onOpen}>
       <span className={css.title}>{text(title)}</span>
       <span className={css.minutes}>
-        {doneCount > 0 ? texts.partsDone(doneCount, parts.length) : text(formatMinutes(totalMinutes(parts)))}
+        {doneCount > 0 ? texts.partsDone(doneCount, areDone.length) : text(formatMinutes(totalMinutes(parts)))}
       </span>
       <span className={css.progressBar}>
         {areDone.map((isDone, index) => (

@@ -1,4 +1,5 @@
-// Adds a saved run to a plan: the last one opened in the lab, a link, or a file.
+// Adds to a plan what a link opens, the last run opened in the lab, or a run's file.
+
 import { type FormEvent, useState } from 'react'
 import type { PlanPart } from '../../../runs/plans/plan.ts'
 import { type PartResult, partFromFile, partFromLink } from '../../../runs/plans/savedRun.ts'
@@ -11,6 +12,7 @@ import { FileButton } from '../../ui/components/FileButton.tsx'
 import { LinkInput } from '../../ui/components/LinkInput.tsx'
 import { toLocalizedText, useText, useTexts } from '../../ui/i18n/messages.ts'
 import css from './PlanEditor.module.css'
+import { partFromPastedLink } from './partFromPastedLink.ts'
 import { planTexts } from './texts.ts'
 
 export function SavedRunForm({ onAdd }: { onAdd(part: PlanPart): void }) {
@@ -20,7 +22,7 @@ export function SavedRunForm({ onAdd }: { onAdd(part: PlanPart): void }) {
   const [problem, setProblem] = useState<LocalizedText | null>(null)
   const message = useReveal<HTMLParagraphElement>(problem)
   const lastRun = parseSummary(browser.readLast())
-  const add = async (reading: Promise<PartResult>) => {
+  const add = async (reading: Promise<PartResult<PlanPart>>) => {
     const result = await reading.catch(() => ({ why: toLocalizedText((m) => m.open.unreadable) }))
     if ('why' in result) return setProblem(result.why)
     setProblem(null)
@@ -29,7 +31,7 @@ export function SavedRunForm({ onAdd }: { onAdd(part: PlanPart): void }) {
   }
   const submit = (event: FormEvent) => {
     event.preventDefault()
-    void add(partFromLink(link))
+    void add(partFromPastedLink(link))
   }
   return (
     <form className={css.runForm} onSubmit={submit}>

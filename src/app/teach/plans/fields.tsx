@@ -44,7 +44,7 @@ export function RequiredTextField({ field, label, isLabelHidden = false, value, 
 }
 
 interface OptionalTextFieldProps {
-  readonly field: 'objectives' | 'notes'
+  readonly field: 'objectives' | 'notes' | 'slide'
   readonly value: LocalizedText | undefined
   onChange(value: LocalizedText | undefined): void
 }

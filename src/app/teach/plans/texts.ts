@@ -3,6 +3,8 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 
 export const NEW_PLAN_TITLE: LocalizedText = { en: 'My course plan', fr: 'Mon plan de cours' }
 
+export const NEW_SLIDE_TITLE: LocalizedText = { en: 'New slide', fr: 'Nouvelle diapositive' }
+
 export const PLAN_NOT_KEPT: LocalizedText = {
   en: 'This browser has no course plan with this address. To send a plan to someone else, open it and press “Copy plan link”.',
   fr: 'Ce navigateur ne contient aucun plan de cours à cette adresse. Pour transmettre un plan, ouvrez-le et cliquez sur « Copier le lien du plan ».',
@@ -14,6 +16,7 @@ const en = {
   objectives: 'Objectives',
   teacherNotes: 'Show the notes for the teacher',
   project: 'Project',
+  projectFromSlide: 'Project from this slide',
   myPlans: 'My plans',
   newPlan: 'Create your own plan',
   cannotOpen: 'This course plan cannot be opened',
@@ -52,11 +55,20 @@ const en = {
   done: 'Done',
   addPart: 'Add a part',
   kind: 'Kind of part',
-  run: 'Run',
+  run: 'Link or run',
+  addSlide: 'Add a slide',
+  slide: 'Points, one per line',
+  slideLimit: (max: number) => `A slide holds ${max} characters. Put the rest on another one.`,
+  preview: 'What the class will see',
+  lesson: 'Lesson',
+  section: 'Section',
+  wholeLesson: 'The whole lesson',
+  fromStep: (step: number) => `from step ${step}`,
   add: 'Add',
   addNamed: (title: string) => `Add: ${title}`,
-  runHelp: 'Prepare a run in the lab, with its faults and notes. Then add it here, or use the link or file from Share.',
-  runLink: 'Link to the run',
+  runHelp:
+    'Paste the link to a story’s step, a lesson or a run. You can also prepare a run in the lab, with its faults and notes, and then add it here.',
+  runLink: 'Link',
   runFile: 'Choose a run file',
   lastRun: 'Add the last run I opened',
 }
@@ -67,6 +79,7 @@ const fr: typeof en = {
   objectives: 'Objectifs',
   teacherNotes: 'Afficher les notes pour l’enseignant',
   project: 'Projeter',
+  projectFromSlide: 'Projeter à partir de cette diapositive',
   myPlans: 'Mes plans',
   newPlan: 'Créer votre propre plan',
   cannotOpen: 'Impossible d’ouvrir ce plan de cours',
@@ -105,12 +118,20 @@ const fr: typeof en = {
   done: 'Terminer',
   addPart: 'Ajouter une partie',
   kind: 'Type de partie',
-  run: 'Exécution',
+  run: 'Lien ou exécution',
+  addSlide: 'Ajouter une diapositive',
+  slide: 'Points, un par ligne',
+  slideLimit: (max) => `Une diapositive contient ${max}\u00a0caractères au plus. Mettez la suite sur une autre.`,
+  preview: 'Ce que verra la classe',
+  lesson: 'Leçon',
+  section: 'Section',
+  wholeLesson: 'Toute la leçon',
+  fromStep: (step) => `à partir de l’étape\u00a0${step}`,
   add: 'Ajouter',
   addNamed: (title) => `Ajouter\u202f: ${title}`,
   runHelp:
-    'Préparez une exécution dans le laboratoire, avec ses pannes et ses notes. Ajoutez-la ensuite ici, ou utilisez le lien ou le fichier de la fenêtre Partager.',
-  runLink: 'Lien de l’exécution',
+    'Collez le lien d’une étape d’histoire, d’une leçon ou d’une exécution. Vous pouvez aussi préparer une exécution dans le laboratoire, avec ses pannes et ses notes, puis l’ajouter ici.',
+  runLink: 'Lien',
   runFile: 'Choisir un fichier d’exécution',
   lastRun: 'Ajouter ma dernière exécution',
 }

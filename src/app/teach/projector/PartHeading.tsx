@@ -14,7 +14,7 @@ export function PartHeading({ plan, index, part, isLast = false }: PartInPlan & 
     <>
       <p className={css.planPosition}>
         {[
-          text(PART_KIND_NAMES[part.kind]),
+          part.kind !== 'slide' && text(PART_KIND_NAMES[part.kind]),
           m.walkthrough.part(index + 1, plan.parts.length),
           minutes,
           isLast && endOfPlan,
@@ -22,7 +22,7 @@ export function PartHeading({ plan, index, part, isLast = false }: PartInPlan & 
           .filter(Boolean)
           .join(' · ')}
       </p>
-      <h2 className={css.title} aria-live="polite">
+      <h2 className={part.kind === 'slide' ? css.coverTitle : css.title} aria-live="polite">
         {text(part.title)}
       </h2>
     </>

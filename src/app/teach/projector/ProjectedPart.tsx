@@ -1,7 +1,8 @@
-// The slide for any part of a course plan other than a story: its title, what to do, its run and its link.
+// The slide for a task, a challenge, an exercise, practice or a saved run in a course plan: its title, what to do, its run and its link.
 
 import { type ReactNode, useEffect } from 'react'
 import type { AttemptReview } from '../../../runs/judging/reviewAttempt.ts'
+import { isLinked } from '../../../runs/plans/plan.ts'
 import { useProjectedChart } from '../../display/statechart/projectedChart.ts'
 import type { PartInPlan } from '../../learn/course/navigation.ts'
 import { useText } from '../../ui/i18n/messages.ts'
@@ -43,13 +44,21 @@ export function ProjectedPart({
   const isLast = index === plan.parts.length - 1
   const isWork = asksForWork(part, brief)
   const hasChart = useProjectedChart((chart) => chart !== null)
-  const link = <ProjectedLink hash={shortPartLink(part)} />
+  const link = isLinked(part) && <ProjectedLink hash={shortPartLink(part)} />
   useEffect(reconnectSpeaker, [])
   return (
     <ProjectorFrame
       title={text(plan.title)}
       headline={hasChart ? caption : <PartHeading {...position} isLast={isLast} />}
-      subhead={!isWork && !hasChart && <div className={css.partCaption}>{caption}</div>}
+      subhead={
+        !isWork &&
+        !hasChart && (
+          <>
+            {brief?.explanation && <p className={css.explanation}>{brief.explanation}</p>}
+            <div className={css.partCaption}>{caption}</div>
+          </>
+        )
+      }
       aside={isWork && <TaskColumn brief={brief} review={review} card={card} link={isShort(brief) && link} />}
       isAsideNarrow={part.kind === 'practice'}
       link={isWork && !isShort(brief) && link}

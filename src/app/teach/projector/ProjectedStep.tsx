@@ -1,9 +1,11 @@
 // A story's step in projector mode: the lead-in or the short caption, the drawing, the terms that the caption leaves
 // out, and the question for a show of hands. In a course plan, the first step also has the part's title.
+
 import { useRef } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import type { StepRef } from '../../../runs/links/walkthroughLink.ts'
+import { firstStepOf } from '../../../runs/plans/firstStep.ts'
 import { termsMissingFromShortCaption } from '../../../runs/walkthroughs/projectedTerms.ts'
 import { useSession } from '../../../session/store.ts'
 import { useSize } from '../../../view/useSize.ts'
@@ -39,7 +41,7 @@ export function ProjectedStep(props: Props) {
   const shown = shownQuestion(walkthrough, stepRef.step, { phase, narration })
   const terms = stepTexts ? termsMissingFromShortCaption(stepTexts, language) : []
   const position = findPlanPosition(pattern.card.id, stepRef)
-  const opensPart = position !== null && stepRef.step === 0
+  const opensPart = position !== null && stepRef.step === firstStepOf(walkthrough, position.part)
   return (
     <ProjectorFrame
       title={text(

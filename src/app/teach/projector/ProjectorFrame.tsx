@@ -41,6 +41,8 @@ interface Props {
   readonly isWide?: boolean
   /** Leaves `aside` only the width of a QR code. */
   readonly isAsideNarrow?: boolean
+  /** The index of the plan's part, if it is not the followed one. */
+  readonly partIndex?: number
   /** Whether there are slides before and after this one. False for a run projected from the lab. */
   readonly hasSlides: boolean
   /** True for the slide that ends a course plan. */
@@ -62,6 +64,7 @@ export function ProjectorFrame(props: Props) {
     link,
     isWide = false,
     isAsideNarrow = false,
+    partIndex,
     hasSlides,
     isLast,
     hasOwnNotices,
@@ -87,7 +90,7 @@ export function ProjectorFrame(props: Props) {
       data-wide={isWide}
       data-story={isStory}
       data-slide-state={state}
-      data-plan-part={planPart}
+      data-plan-part={partIndex ?? planPart}
     >
       <header className={css.headline}>
         <h1 className="visually-hidden">{title}</h1>

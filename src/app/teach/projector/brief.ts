@@ -5,15 +5,20 @@ import { loadAnyExercise } from '../../../exercises/registry.ts'
 import { findChallenge } from '../../../pattern-api/challenge.ts'
 import { loadPattern } from '../../../patterns/loadPattern.ts'
 import { readLink } from '../../../runs/links/link.ts'
-import type { PlanPart } from '../../../runs/plans/plan.ts'
+import { lessonIdOf } from '../../../runs/plans/partLink.ts'
+import { type LessonPart, listPoints, type PlanPart } from '../../../runs/plans/plan.ts'
+import { situationOf } from '../../../runs/scripts/situationOf.ts'
 import { DESIGN_ID } from '../../../runs/subjects/designOfRun.ts'
 import type { Language } from '../../../text/localizedText.ts'
-import { stripBackticks } from '../../../text/markup.ts'
+import { stripBackticks, stripMarkup } from '../../../text/markup.ts'
+import { listLessons } from '../../learn/lesson/lessonList.ts'
 
 export interface Brief {
   readonly paragraphs: readonly string[]
   /** A design challenge's objectives and budget, and what to hand in. */
   readonly goals?: readonly string[]
+  /** What to look for in a saved run that is a built-in situation. */
+  readonly explanation?: string
 }
 
 const PRACTICE_BRIEF = {
@@ -31,11 +36,15 @@ export function asksForWork(part: PlanPart, brief: Brief | null): boolean {
   return part.kind !== 'run' || Boolean(brief?.paragraphs.length)
 }
 
-/** A story has no paragraphs, and nor has a saved run without a note. */
+/** A story has no paragraphs, and nor has a saved run without a note. Those of a slide are its points. */
 export async function loadBrief(part: PlanPart, lang: Language): Promise<Brief> {
   switch (part.kind) {
     case 'story':
       return { paragraphs: [] }
+    case 'slide':
+      return { paragraphs: listPoints(part.points?.[lang]) }
+    case 'lesson':
+      return { paragraphs: await loadLessonSummary(part, lang) }
     case 'task':
       return { paragraphs: part.instructions[lang].split(/\n+/) }
     case 'checkedTask':
@@ -47,12 +56,27 @@ export async function loadBrief(part: PlanPart, lang: Language): Promise<Brief> 
       const exercise = await loadAnyExercise(part.id)
       return { paragraphs: exercise ? setupOf(exercise).task.map((paragraph) => stripBackticks(paragraph[lang])) : [] }
     }
-    case 'run': {
-      const link = await readLink(part.link)
-      if (link.ok && link.run.challenge) return loadChallengeBrief(part.pattern, link.run.challenge, lang)
-      return { paragraphs: (link.ok && link.run.notes?.find(({ at }) => at === undefined)?.text.split(/\n+/)) || [] }
-    }
+    case 'run':
+      return loadRunBrief(part.link, lang)
   }
+}
+
+async function loadLessonSummary(part: LessonPart, lang: Language): Promise<readonly string[]> {
+  const { catalogue } = await import('../../../patterns/catalogue.ts')
+  const card = listLessons(catalogue).find(({ id }) => id === lessonIdOf(part))
+  return card ? [card.summary[lang]] : []
+}
+
+async function loadRunBrief(hash: string, lang: Language): Promise<Brief> {
+  const link = await readLink(hash)
+  if (!link.ok) return { paragraphs: [] }
+  const { run } = link
+  if (run.challenge) return loadChallengeBrief(run.pattern, run.challenge, lang)
+  const note = run.notes?.find(({ at }) => at === undefined)
+  if (note) return { paragraphs: note.text.split(/\n+/) }
+  const pattern = await loadPattern(run.pattern)
+  const situation = pattern && situationOf(run, pattern)
+  return { paragraphs: [], ...(situation && { explanation: stripMarkup(situation.summary[lang]) }) }
 }
 
 async function loadChallengeBrief(pattern: string, id: string, lang: Language): Promise<Brief> {

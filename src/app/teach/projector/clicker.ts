@@ -5,14 +5,21 @@ import { findChallenge } from '../../../pattern-api/challenge.ts'
 import { loadPattern } from '../../../patterns/loadPattern.ts'
 import { writeWalkthroughLink } from '../../../runs/links/walkthroughLink.ts'
 import { partLink } from '../../../runs/plans/partLink.ts'
-import type { Plan, PlanPart } from '../../../runs/plans/plan.ts'
+import type { LinkedPart, Plan } from '../../../runs/plans/plan.ts'
 import { loadStoryPattern } from '../../../runs/walkthroughs/loadStoryPattern.ts'
 import { usePreferences } from '../../../session/persistence/preferences.ts'
 import { useSession } from '../../../session/store.ts'
 import { useProjectedChart } from '../../display/statechart/projectedChart.ts'
 import { findPlan, followPart } from '../../learn/course/followedPart.ts'
 import { builtInSceneOf } from '../../learn/course/formerTasks.ts'
-import { currentPlanPosition, type PlanPosition, planIdFromHash, planLink } from '../../learn/course/navigation.ts'
+import {
+  currentPlanPosition,
+  firstOpenStep,
+  type PlanPosition,
+  planIdFromHash,
+  planLink,
+  slideLink,
+} from '../../learn/course/navigation.ts'
 import { openingStory } from '../../learn/course/openingStory.ts'
 import {
   goBack,
@@ -27,7 +34,7 @@ import { screenHas } from '../../ui/state/screenMode.ts'
 /** A plan's cover is at index -1. */
 export function slidePosition(): PlanPosition | null {
   const plan = useSession.getState().status === 'start' && findPlan(planIdFromHash(location.hash))
-  return plan ? { plan, index: -1 } : currentPlanPosition()
+  return currentPlanPosition() ?? (plan ? { plan, index: -1 } : null)
 }
 
 let stepChart: ((direction: 1 | -1) => void) | null = null
@@ -76,7 +83,8 @@ function moveForward(): void {
 function moveBack(): void {
   const { walkthrough } = useSession.getState()
   if (isWhatIf()) endWhatIf()
-  else if (walkthrough && (walkthrough.step > 0 || useWalkthroughStore.getState().phase === 'ended')) goBack()
+  else if (walkthrough && (walkthrough.step > firstOpenStep() || useWalkthroughStore.getState().phase === 'ended'))
+    goBack()
   else void leavePart(-1)
 }
 
@@ -105,15 +113,21 @@ function navigate(link: string): Promise<void> {
   })
 }
 
+/** The cover and the teacher's slides are all on the start page, so the session does not change between two of them. */
+async function openPlanPage(link: string): Promise<void> {
+  if (useSession.getState().status === 'start') location.hash = link
+  else await navigate(link)
+}
+
 /** A task's slide opens paused at the scene that its instructions describe. */
-async function slideLink(part: PlanPart, plan: Plan): Promise<string> {
+async function sceneLink(part: LinkedPart, plan: Plan): Promise<string> {
   const link = partLink(part, usePreferences.getState().lang, plan)
   const atMs = await sceneTimeOf(part)
   return atMs === undefined ? link : link.replace('?', `?at=${atMs}ms&`)
 }
 
 /** A checked task is shown at its deadline, where its goal is missed. */
-async function sceneTimeOf(part: PlanPart): Promise<number | undefined> {
+async function sceneTimeOf(part: LinkedPart): Promise<number | undefined> {
   if (part.kind === 'task') return builtInSceneOf(part)?.atMs
   if (part.kind !== 'checkedTask') return undefined
   return findChallenge(await loadPattern(part.pattern).catch(() => null), part.id)?.setup.untilMs
@@ -127,9 +141,10 @@ async function openAdjacentPart(offset: 1 | -1): Promise<void> {
   const current = plan.parts[position.index]
   const ownPrediction = offset < 0 && current && !useSession.getState().walkthrough ? openingStory(current) : null
   const index = ownPrediction ? position.index : position.index + offset
-  if (index === -1) return navigate(planLink(plan))
+  if (index === -1) return openPlanPage(planLink(plan))
   const found = plan.parts[index]
   if (!found) return
+  if (found.kind === 'slide') return openPlanPage(slideLink({ plan, index }))
   const part = ownPrediction ?? (offset > 0 ? openingStory(found) : null) ?? found
   // Going back opens a story at its last step.
   const link =
@@ -139,7 +154,7 @@ async function openAdjacentPart(offset: 1 | -1): Promise<void> {
           stepId: await lastStepOf(part.pattern, part.id),
           plan: plan.id,
         })
-      : await slideLink(part, plan)
+      : await sceneLink(part, plan)
   // The user may have gone elsewhere while the pattern was loading.
   if (slidePosition()?.index !== position.index) return
   followPart(plan, index)

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { taskOf } from '../../../runs/plans/partLink.ts'
-import type { PlanPart } from '../../../runs/plans/plan.ts'
+import { listPoints, type PlanPart } from '../../../runs/plans/plan.ts'
 import type { Run } from '../../../sim/run.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { type Brief, loadBrief } from './brief.ts'
@@ -20,6 +20,7 @@ export function usePartBrief(part: PlanPart | undefined, run?: Run): Brief | nul
       isCurrent = false
     }
   }, [part, language])
+  if (part?.kind === 'slide') return { paragraphs: listPoints(part.points?.[language]) }
   if (part?.kind === 'task' && run) return { paragraphs: taskOf(run).instructions.split(/\n+/) }
   return loaded && loaded.part === part ? loaded.brief : null
 }

@@ -1,11 +1,14 @@
 // Lists every question that a plan's quiz may ask, without simulating anything.
+
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Question, Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import { findPracticeCard } from '../../../practice/cards.ts'
 import { loadPractice, type Practice } from '../../../practice/findQuestion.ts'
+import { firstStepOf } from '../../../runs/plans/firstStep.ts'
 import type { PracticePart, StoryPart } from '../../../runs/plans/plan.ts'
 import { caseKey, type ProgressKey, questionKey } from '../../../runs/progress/progress.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { keepEarliestStarts } from '../../learn/course/keepEarliestStarts.ts'
 import type { QuizPart } from '../../learn/course/quiz.ts'
 import { loadStory } from '../stills/playStory.ts'
 
@@ -37,7 +40,9 @@ export const topicOf = (item: QuizItem) => (isPractice(item) ? item.practice : i
 
 /** The items are in the order of the parts. Rejects if a part cannot be fetched. */
 export async function loadPool(parts: readonly QuizPart[]): Promise<readonly QuizItem[]> {
-  const lists = parts.map((part) => (part.kind === 'story' ? loadPredictions(part) : loadCases(part)))
+  const lists = (await keepEarliestStarts(parts)).map((part) =>
+    part.kind === 'story' ? loadPredictions(part) : loadCases(part),
+  )
   return (await Promise.all(lists)).flat()
 }
 
@@ -57,8 +62,9 @@ async function loadCases(part: PracticePart): Promise<readonly PracticeItem[]> {
 /** A question for discussion has no right answer, so it is left out. */
 async function loadPredictions(part: StoryPart): Promise<readonly PredictionItem[]> {
   const { pattern, walkthrough } = await loadStory(part)
+  const firstStep = firstStepOf(walkthrough, part)
   return walkthrough.steps.flatMap(({ id: stepId, question }, step) =>
-    question?.answers.some(({ right }) => right !== undefined)
+    step >= firstStep && question?.answers.some(({ right }) => right !== undefined)
       ? { key: questionKey(part.pattern, part.id, stepId), part, pattern, walkthrough, step, question }
       : [],
   )

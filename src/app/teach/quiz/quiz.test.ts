@@ -29,6 +29,17 @@ test('only the plan of exercises has no quiz', () => {
   expect(plans.filter((plan) => !hasQuiz(plan)).map(({ id }) => id)).toEqual([EXERCISES_PLAN_ID])
 })
 
+test('a quiz leaves out the steps that a plan skips, and takes a story’s earliest start', async () => {
+  const common = { title: { en: 'A', fr: 'A' }, minutes: 5 }
+  const whole = { ...common, kind: 'story', pattern: 'saga', id: 'half-done' } as const
+  const from = (step: string) => ({ ...whole, step })
+  const askedIn = async (...parts: PlanPart[]) => (await poolOf(...parts)).map(({ key }) => key.split('/').at(-1))
+  expect(await askedIn(from('stuck'))).toEqual(['operator-resumes'])
+  expect(await askedIn(from('stuck'), from('dirty-read'))).toEqual(['compensation-fails', 'operator-resumes'])
+  expect(await askedIn(from('stuck'), whole)).toEqual(await askedIn(whole))
+  expect(await askedIn({ ...common, kind: 'slide' }, { ...common, kind: 'lesson', id: 'saga' })).toEqual([])
+})
+
 describe.each(quizzedPlans.map((plan, turn) => [plan.id, plan, turn] as const))('%s', (_, plan, turn) => {
   test('has a question for each part, and a quiz mixes and spreads them', { tags: 'long' }, async () => {
     const pool = await loadPool(quizParts(plan))

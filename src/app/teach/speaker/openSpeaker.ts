@@ -4,6 +4,7 @@
 import { createStoredValue } from '../../../session/persistence/storedValue.ts'
 import { versionedFormat } from '../../../session/persistence/versionedFormat.ts'
 import { useSession } from '../../../session/store.ts'
+import { planIdFromHash } from '../../learn/course/navigation.ts'
 import { useWalkthroughStore } from '../../learn/walkthrough/walkthroughStore.ts'
 import { isWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { toLocalizedText } from '../../ui/i18n/messages.ts'
@@ -65,6 +66,8 @@ function connect(pageId: string): void {
     )
       updateCue()
   })
+  // The session does not change between two of the teacher's slides.
+  addEventListener('hashchange', () => planIdFromHash(location.hash) && sendCue())
   channel.onmessage = ({ data }: MessageEvent<SpeakerMessage>) => {
     if (data === 'opened' || data === 'closed') {
       setSpeakerOpen(data === 'opened')

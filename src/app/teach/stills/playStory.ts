@@ -1,9 +1,11 @@
 // Works out the steps of a story without showing them: where each one ends, and what its texts say.
+
 import type { Card, Pattern } from '../../../pattern-api/definePattern.ts'
 import { stepComparison, stepRun } from '../../../pattern-api/initialRuns.ts'
 import { findStory } from '../../../pattern-api/prediction.ts'
 import type { Step, Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import { twinOf } from '../../../runs/comparison.ts'
+import { firstStepOf } from '../../../runs/plans/firstStep.ts'
 import type { StoryPart } from '../../../runs/plans/plan.ts'
 import {
   findStepSpan,
@@ -27,6 +29,7 @@ export interface PlayedStory {
   readonly part: StoryPart
   readonly card: Pick<Card, 'title'>
   readonly walkthrough: Walkthrough
+  /** Without the steps that the part skips, or the answer to their last question. */
   readonly steps: readonly PlayedStep[]
 }
 
@@ -34,8 +37,12 @@ export interface PlayedStory {
 export async function playStory(part: StoryPart, record: RunRecorder): Promise<PlayedStory> {
   const { pattern, walkthrough } = await loadStory(part)
   const recordOnce = memoizeRecorder(record)
+  const firstStep = firstStepOf(walkthrough, part)
   const steps: PlayedStep[] = []
-  for (const index of walkthrough.steps.keys()) steps.push(await playStep(pattern, walkthrough, index, recordOnce))
+  for (let index = firstStep; index < walkthrough.steps.length; index++) {
+    const step = await playStep(pattern, walkthrough, index, recordOnce)
+    steps.push(index === firstStep ? { ...step, outcomes: null } : step)
+  }
   return { part, card: pattern.card, walkthrough, steps }
 }
 

@@ -1,5 +1,5 @@
 // Content that is hidden on screen, and that replaces the whole page in print for as long as it is mounted.
-import { type ReactNode, useEffect } from 'react'
+import { type CSSProperties, type ReactNode, useEffect } from 'react'
 import { createPortal } from 'react-dom'
 import css from './Printout.module.css'
 
@@ -8,10 +8,12 @@ interface Props {
   readonly title: string
   /** A CSS `@page` rule, which sets the paper size and the margins. */
   readonly pageRule?: string
+  /** For content that measures itself. It is laid out at this width, in pixels, while it is hidden. */
+  readonly measuredWidth?: number
   readonly children: ReactNode
 }
 
-export function Printout({ title, pageRule, children }: Props) {
+export function Printout({ title, pageRule, measuredWidth, children }: Props) {
   useEffect(() => {
     const pageTitle = document.title
     document.title = title
@@ -21,7 +23,12 @@ export function Printout({ title, pageRule, children }: Props) {
     }
   }, [title])
   return createPortal(
-    <div className={css.printout} data-theme="light">
+    <div
+      className={css.printout}
+      data-theme="light"
+      data-measured={measuredWidth !== undefined}
+      style={{ '--measured-width': `${measuredWidth ?? 0}px` } as CSSProperties}
+    >
       {pageRule && <style>{pageRule}</style>}
       {children}
     </div>,

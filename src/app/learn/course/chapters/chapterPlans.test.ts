@@ -1,7 +1,7 @@
 // Checks what a chapter's plans promise a lecturer.
 import { describe, expect, test } from 'vitest'
 import { codeOf } from '../../../../runs/plans/abbreviations.ts'
-import { type PlanPart, totalMinutes } from '../../../../runs/plans/plan.ts'
+import { type SimulationPart, totalMinutes } from '../../../../runs/plans/plan.ts'
 import { parsePlanFile, writePlanFile } from '../../../../runs/plans/planFile.ts'
 import { loadLibrary } from '../library.ts'
 import { planIdFromHash, planLink } from '../navigation.ts'
@@ -18,7 +18,7 @@ const chapters = await Promise.all(
     material: selectMaterial(found.chapter, library, (part) => part),
   })),
 )
-const idsOf = (parts: readonly PlanPart[]) => parts.flatMap((part) => ('id' in part ? part.id : []))
+const idsOf = (parts: readonly SimulationPart[]) => parts.flatMap((part) => ('id' in part ? part.id : []))
 
 test('a chapter can be taught if it has both a story and something to do', () => {
   const hasBoth = ({ material }: (typeof chapters)[number]) =>

@@ -1,5 +1,5 @@
 // Makes one or two course plans from a chapter's material.
-import { type Plan, type PlanPart, totalMinutes } from '../../../../runs/plans/plan.ts'
+import { type BuiltInPlan, type SimulationPart, totalMinutes } from '../../../../runs/plans/plan.ts'
 import { ACTIVITY_MINUTES } from '../activities.ts'
 import { BUILT_INS } from '../builtIns.ts'
 import { type LibraryEntry, type LibraryGroup, loadGroupsOf } from '../library.ts'
@@ -22,7 +22,7 @@ export function findChapterOfPlan(planId: string): BookChapter | undefined {
 }
 
 /** Returns all the plans of the chapter that has this one. Rejects if a pattern cannot be fetched. */
-export async function loadChapterPlans(planId: string): Promise<readonly Plan[]> {
+export async function loadChapterPlans(planId: string): Promise<readonly BuiltInPlan[]> {
   const found = findChapterOfPlan(planId)
   if (!found) return []
   const isWanted = (patternId: string) => found.chapter.material.some((id) => id.split('/')[0] === patternId)
@@ -35,7 +35,7 @@ export async function loadChapterPlans(planId: string): Promise<readonly Plan[]>
 }
 
 /** Returns the parts of a chapter's plans, given the id of its group in the library. Any other group has none. */
-export function listClassParts(groupId: string, library: readonly LibraryGroup[]): readonly PlanPart[] {
+export function listClassParts(groupId: string, library: readonly LibraryGroup[]): readonly SimulationPart[] {
   const found = listChapters(textbooks).find(({ book, number }) => `${book.id}/${number}` === groupId)
   if (!found) return []
   const entries = library.flatMap((group) => group.entries)
@@ -43,7 +43,7 @@ export function listClassParts(groupId: string, library: readonly LibraryGroup[]
   return buildPlans(found, material).flatMap(({ parts }) => parts)
 }
 
-function buildPlans(found: BookChapter, material: readonly LibraryEntry[]): readonly Plan[] {
+function buildPlans(found: BookChapter, material: readonly LibraryEntry[]): readonly BuiltInPlan[] {
   const outlines = found.chapter.classes?.map((ids) =>
     ids.flatMap((id) => material.filter(({ part }) => 'id' in part && part.id === id)),
   ) ?? [material.filter(isStory)]
@@ -102,7 +102,7 @@ function isStory({ part }: LibraryEntry): boolean {
 }
 
 /** Adds the time for a story's votes, and for discussing an activity. */
-function inClass(entry: LibraryEntry): PlanPart {
+function inClass(entry: LibraryEntry): SimulationPart {
   const { minutes } = entry.part
   return { ...entry.part, minutes: isStory(entry) ? minutes + VOTE_MINUTES : Math.max(minutes, ACTIVITY_MINUTES) }
 }

@@ -107,6 +107,17 @@ test('a plan gets one category per distinct story, and none for its other parts'
   expect(categories.map(({ path }) => path)).toEqual([['Faultline', 'Semaine 1', 'Une histoire']])
 })
 
+test('a story that a plan has twice is exported once, from its earliest start', async () => {
+  const story = storyPart('saga', 'half-done')
+  const parts = ['operator-resumes', 'dirty-read', 'stuck'].map((step) => ({ ...story, step }))
+
+  const categories = await buildQuiz({ id: 'week-1', title: story.title, parts }, testEnvironment('en'), UNATTENDED)
+
+  const answeringSteps = predictionsIn(categories).map(({ feedback }) => /step=([\w-]+)/.exec(feedback.html)?.[1])
+  expect(categories).toHaveLength(1)
+  expect(answeringSteps).toEqual(['stuck', 'progress-log'])
+})
+
 test('a plan’s practice and predictions share one file, with a category for each kind', { tags: 'long' }, async () => {
   const [proposal, task] = [practice('paxos/proposal'), activity('circuit-breaker/close-sooner')]
   const title = { en: 'Week 1', fr: 'Semaine 1' }

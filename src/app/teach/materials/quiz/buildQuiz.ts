@@ -3,6 +3,7 @@ import { loadPractice } from '../../../../practice/findQuestion.ts'
 import type { Question } from '../../../../practice/question.ts'
 import type { PracticePart } from '../../../../runs/plans/plan.ts'
 import type { Language } from '../../../../text/localizedText.ts'
+import { keepEarliestStarts } from '../../../learn/course/keepEarliestStarts.ts'
 import { quizParts, quizSubject } from '../../../learn/course/quiz.ts'
 import type { QuizCategory } from '../../moodle/moodleXml.ts'
 import { drawVersions } from '../../practice/drawVersions.ts'
@@ -23,7 +24,7 @@ export async function buildQuiz(
 ): Promise<QuizCategory[]> {
   const { lang } = environment
   const parentPath = 'parts' in source ? ['Faultline', quizSubject(source)[lang]] : ['Faultline']
-  const parts = 'parts' in source ? quizParts(source) : [source]
+  const parts = 'parts' in source ? await keepEarliestStarts(quizParts(source)) : [source]
   const categories = await mapInTurn(parts, control, async (part, _, partControl): Promise<QuizCategory[]> => {
     const path = [...parentPath, part.title[lang]]
     if (part.kind === 'practice') return practiceCategories(part, path, lang)

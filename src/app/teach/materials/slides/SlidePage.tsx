@@ -1,4 +1,5 @@
 // Lays out one slide. It scales with its container, so the same markup serves the preview and the printed page.
+
 import { useMemo } from 'react'
 import { parseMarkup } from '../../../../text/markup.ts'
 import { toDataUrl } from '../../../lab/exports/svg/exportImage.ts'
@@ -7,6 +8,7 @@ import { QrImage } from '../../../lab/share/QrCode.tsx'
 import { OutageSource } from '../../../learn/walkthrough/narration/OutageSource.tsx'
 import { useMessages } from '../../../ui/i18n/messages.ts'
 import { answerNumeral } from '../../answerNumeral.ts'
+import { FittedPoints, MAX_POINT_SIZE } from '../../projector/FittedPoints.tsx'
 import { shrinkBeyond } from '../../projector/shrinkBeyond.ts'
 import type { Still } from '../../stills/still.ts'
 import { printableLink } from './printableLink.ts'
@@ -16,7 +18,7 @@ import type { ExplainedAnswer, Slide } from './slide.ts'
 export function SlidePage({ slide, number }: { readonly slide: Slide; readonly number: number }) {
   const { kind, context, heading, link } = slide
   const stills = 'stills' in slide ? slide.stills : []
-  const code = useMemo(() => encodeQr(link, kind === 'cover' ? MAX_LARGE_QR_LENGTH : undefined), [link, kind])
+  const code = useMemo(() => link && encodeQr(link, kind === 'cover' ? MAX_LARGE_QR_LENGTH : undefined), [link, kind])
   return (
     <article className={css.page} data-theme="light">
       <div className={css.slide} data-kind={kind} data-illustrated={stills.length > 0}>
@@ -35,7 +37,7 @@ export function SlidePage({ slide, number }: { readonly slide: Slide; readonly n
         </div>
         <footer className={css.footer}>
           <span>{number}</span>
-          <a href={printableLink(link, location.href)}>{link}</a>
+          {link && <a href={printableLink(link, location.href)}>{link}</a>}
         </footer>
         <div className={css.qrCode}>{code && <QrImage code={code} />}</div>
       </div>
@@ -46,13 +48,9 @@ export function SlidePage({ slide, number }: { readonly slide: Slide; readonly n
 function SlideText({ slide }: { readonly slide: Slide }) {
   switch (slide.kind) {
     case 'cover':
-      return (
-        <ol className={css.outline} style={shrinkBeyond(8, slide.outline.length)}>
-          {slide.outline.map((title, index) => (
-            <li key={index}>{title}</li>
-          ))}
-        </ol>
-      )
+      return slide.points.length > 0 && <FittedPoints points={slide.points} isNumbered maxSize={1} />
+    case 'points':
+      return <FittedPoints points={slide.points} maxSize={MAX_POINT_SIZE} />
     case 'step':
       return (
         <div style={shrinkBeyond(330, slide.caption.length + (slide.leadIn?.length ?? 0))}>
@@ -88,10 +86,11 @@ function SlideText({ slide }: { readonly slide: Slide }) {
           ))}
         </ol>
       )
-    case 'assignment':
+    case 'assignment': {
+      const paragraphs = slide.explanation ? [slide.explanation] : slide.paragraphs
       return (
-        <div style={shrinkBeyond(slide.stills.length > 0 ? 350 : 900, slide.paragraphs.join('').length)}>
-          {slide.paragraphs.map((paragraph, index) => (
+        <div style={shrinkBeyond(slide.stills.length > 0 ? 350 : 900, paragraphs.join('').length)}>
+          {paragraphs.map((paragraph, index) => (
             <p key={index}>{paragraph}</p>
           ))}
           {slide.goals && (
@@ -103,6 +102,7 @@ function SlideText({ slide }: { readonly slide: Slide }) {
           )}
         </div>
       )
+    }
   }
 }
 

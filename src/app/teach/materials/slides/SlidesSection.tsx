@@ -13,7 +13,8 @@ import css from './SlidesSection.module.css'
 import { slideTexts } from './texts.ts'
 
 /** The usual size of a widescreen presentation: 13.33 × 7.5 inches. */
-const PAGE_RULE = '@page { size: 1280px 720px; margin: 0 }'
+const PAGE_WIDTH = 1280
+const PAGE_RULE = `@page { size: ${PAGE_WIDTH}px 720px; margin: 0 }`
 
 export function SlidesSection({ source }: { readonly source: MaterialSource }) {
   const { language } = useMessages()
@@ -45,7 +46,7 @@ export function SlidesSection({ source }: { readonly source: MaterialSource }) {
           <section className={css.preview} aria-label={texts.preview}>
             {pages}
           </section>
-          <Printout title={source.title[language]} pageRule={PAGE_RULE}>
+          <Printout title={source.title[language]} pageRule={PAGE_RULE} measuredWidth={PAGE_WIDTH}>
             {pages}
           </Printout>
         </>

@@ -1,9 +1,9 @@
-// Makes the slide of a task, a challenge, an exercise or a saved run.
+// Makes the slide of a task, a challenge, an exercise, a lesson or a saved run.
 
 import { readLink } from '../../../../runs/links/link.ts'
 import { loadPatternOf } from '../../../../runs/patternOfRun.ts'
 import { partLink } from '../../../../runs/plans/partLink.ts'
-import type { PlanPart, StoryPart } from '../../../../runs/plans/plan.ts'
+import type { LinkedPart, StoryPart } from '../../../../runs/plans/plan.ts'
 import { patternFor } from '../../../../runs/subjects/designOfRun.ts'
 import { resolveTwin } from '../../../../session/twin.ts'
 import { MAX_QR_LENGTH } from '../../../lab/share/encodeQr.ts'
@@ -16,7 +16,7 @@ import type { ExportEnvironment } from '../source.ts'
 import type { AssignmentSlide } from './slide.ts'
 import { findTaskScene, firstViolation } from './taskScene.ts'
 
-type Assignment = Exclude<PlanPart, StoryPart>
+type Assignment = Exclude<LinkedPart, StoryPart>
 
 export async function assignmentSlide(
   part: Assignment,
@@ -31,7 +31,7 @@ export async function assignmentSlide(
     heading: part.title[lang],
     link: baseUrl + (baseUrl.length + hash.length <= MAX_QR_LENGTH ? hash : shortPartLink(part)),
     ...(await loadBrief(part, lang)),
-    stills: part.kind === 'exercise' || part.kind === 'practice' ? [] : await drawLinkedRun(part, hash, environment),
+    stills: ['exercise', 'practice', 'lesson'].includes(part.kind) ? [] : await drawLinkedRun(part, hash, environment),
   }
 }
 

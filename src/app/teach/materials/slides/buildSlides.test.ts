@@ -73,11 +73,47 @@ test('a plan has a cover, and a slide for each task, challenge, exercise and sav
   const still = { description: 'leader-election at 2000000' }
 
   expect(await buildSlides(plan, environment, UNATTENDED)).toMatchObject([
-    { kind: 'cover', heading: 'Week 1', link: expect.stringContaining('#/plan?z='), outline: Array(4).fill('A title') },
+    { kind: 'cover', heading: 'Week 1', link: expect.stringContaining('#/plan?z='), points: Array(4).fill('A title') },
     { context: ['Part 1 of 4', 'Task', '5 min'], paragraphs: ['Fix it.'], stills: [{}] },
     { link: `${BASE_URL}#/leader-election?challenge=two-leaders`, paragraphs: [challenge?.task.en], stills: [{}] },
     { link: `${BASE_URL}#/rate-limiter?exercise=token-bucket`, paragraphs: [expect.stringContaining('token bucket')] },
     { link: BASE_URL + hash, paragraphs: ['Who leads?'], stills: [still, still] },
+  ])
+})
+
+test('a plan’s slides have the teacher’s points, a lesson’s summary and a situation’s explanation', async () => {
+  const { card, situations } = await requirePattern('retry')
+  const [situation] = situations
+  const plan = planOf(
+    { ...common, kind: 'slide', points: { en: '**One**\n \nTwo', fr: 'Un' }, notes: common.title },
+    { ...common, kind: 'lesson', id: 'retry', section: 'the-problem' },
+    { ...common, kind: 'run', pattern: 'retry', link: `#/retry?situation=${situation?.id}` },
+  )
+
+  const [, ...slides] = await buildSlides(plan, environment, UNATTENDED)
+
+  expect(slides[0]).toEqual({
+    kind: 'points',
+    context: ['Part 1 of 3'],
+    heading: 'A title',
+    points: ['**One**', 'Two'],
+  })
+  expect(slides.slice(1)).toMatchObject([
+    { link: `${BASE_URL}#/lesson/retry/the-problem`, paragraphs: [card.summary.en], stills: [] },
+    { explanation: situation?.summary.en, stills: [{}] },
+  ])
+})
+
+test('a story from a step leaves out the steps before it, and the answer to their question', async () => {
+  const slides = await buildSlides({ ...story('saga', 'half-done'), step: 'stuck' }, environment, UNATTENDED)
+
+  expect(slides).toMatchObject([
+    { kind: 'cover', link: `${BASE_URL}#/saga?story=half-done&step=stuck` },
+    { kind: 'step', context: ['A title', 'Step 4 of 6'], answers: [] },
+    { kind: 'step', context: ['A title', 'Step 5 of 6'] },
+    { kind: 'question' },
+    { kind: 'step', answers: [{ isCorrect: true }] },
+    { kind: 'ending' },
   ])
 })
 

@@ -1,4 +1,4 @@
-import { type Plan, totalMinutes } from '../../../../runs/plans/plan.ts'
+import { listPoints, type Plan, type SlidePart, totalMinutes } from '../../../../runs/plans/plan.ts'
 import { formatMinutes } from '../../../learn/course/formatMinutes.ts'
 import { openingStory } from '../../../learn/course/openingStory.ts'
 import { MESSAGES } from '../../../ui/i18n/messages.ts'
@@ -18,6 +18,7 @@ export async function buildSlides(
   if (!('parts' in source)) return storySlides(source, [], environment, control)
   const slidesByPart = await mapInTurn(source.parts, control, async (part, index, partControl) => {
     const position = [MESSAGES[environment.lang].walkthrough.part(index + 1, source.parts.length)]
+    if (part.kind === 'slide') return [pointsSlide(part, position, environment)]
     const story = openingStory(part)
     const slides = story ? await storySlides(story, position, environment, partControl) : []
     if (part.kind === 'story') return slides
@@ -27,12 +28,16 @@ export async function buildSlides(
   return [await planCover(source, environment), ...slidesByPart.flat()]
 }
 
+function pointsSlide({ title, points }: SlidePart, context: readonly string[], { lang }: ExportEnvironment): Slide {
+  return { kind: 'points', context, heading: title[lang], points: listPoints(points?.[lang]) }
+}
+
 async function planCover(plan: Plan, { lang, baseUrl }: ExportEnvironment): Promise<Slide> {
   return {
     kind: 'cover',
     context: [formatMinutes(totalMinutes(plan.parts))[lang]],
     heading: plan.title[lang],
     link: baseUrl + (await coverLink(plan)),
-    outline: plan.parts.map(({ title }) => title[lang]),
+    points: plan.parts.map(({ title }) => title[lang]),
   }
 }

@@ -3,7 +3,7 @@ import type { Brief } from '../../projector/brief.ts'
 import type { Still } from '../../stills/still.ts'
 
 /** The content of one slide. The texts of a story may contain its inline markup; all other texts are plain. */
-export type Slide = CoverSlide | StepSlide | QuestionSlide | EndingSlide | AssignmentSlide
+export type Slide = CoverSlide | StepSlide | QuestionSlide | EndingSlide | AssignmentSlide | PointsSlide
 
 interface BaseSlide {
   /** The small line above the heading, which says where the slide belongs. */
@@ -17,7 +17,14 @@ interface BaseSlide {
 interface CoverSlide extends BaseSlide {
   readonly kind: 'cover'
   /** The titles of a plan's parts. */
-  readonly outline: readonly string[]
+  readonly points: readonly string[]
+}
+
+/** The teacher's own slide. It has no run, and so no link. */
+interface PointsSlide extends Omit<BaseSlide, 'link'> {
+  readonly kind: 'points'
+  readonly link?: undefined
+  readonly points: readonly string[]
 }
 
 export interface StepSlide extends BaseSlide {
@@ -49,7 +56,7 @@ interface EndingSlide extends BaseSlide {
   readonly source: Outage['source'] | undefined
 }
 
-/** A task, a challenge, an exercise or a saved run. */
+/** A task, a challenge, an exercise, a lesson or a saved run. */
 export interface AssignmentSlide extends BaseSlide, Brief {
   readonly kind: 'assignment'
   readonly stills: readonly Still[]

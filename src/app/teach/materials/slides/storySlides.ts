@@ -24,13 +24,14 @@ export async function storySlides(
   const texts = slideTexts[lang]
   const title = part.title[lang]
   const linkTo = (stepId: string | null) => baseUrl + writeWalkthroughLink(part.pattern, { id: part.id, stepId })
+  const skippedCount = walkthrough.steps.length - steps.length
   const stepSlides = await mapInTurn(steps, control, async (step, index): Promise<Slide[]> => {
     const { question } = step.script
     const common = { link: linkTo(step.script.id), stills: await capture(subjectOfStep(walkthrough, step)) }
     const stepSlide: Slide = {
       ...common,
       kind: 'step',
-      context: [title, MESSAGES[lang].walkthrough.step(index + 1, steps.length)],
+      context: [title, MESSAGES[lang].walkthrough.step(skippedCount + index + 1, walkthrough.steps.length)],
       heading: step.shortCaption[lang],
       leadIn: changesRun(step, steps[index - 1]) ? step.script.leadIn[lang] : undefined,
       caption: step.caption[lang],
@@ -44,7 +45,13 @@ export async function storySlides(
     ]
   })
   return [
-    { kind: 'cover', context: [...position, card.title[lang]], heading: title, link: linkTo(null), outline: [] },
+    {
+      kind: 'cover',
+      context: [...position, card.title[lang]],
+      heading: title,
+      link: linkTo(part.step ?? null),
+      points: [],
+    },
     ...stepSlides.flat(),
     {
       kind: 'ending',

@@ -3,7 +3,7 @@ import { enFormat, frFormat } from '../../../../text/interfaceFormats.ts'
 
 const en = {
   title: 'Slides',
-  help: 'Each step gets a slide, and each question comes before its answer. Every slide has a link and a QR code that open the simulation.',
+  help: 'Each step gets a slide, and each question comes before its answer. A link and a QR code open the simulation from its slide.',
   prepare: 'Prepare the slides',
   preparing: 'Drawing the slides…',
   ready: (count: number) =>
@@ -16,7 +16,7 @@ const en = {
 
 const fr: typeof en = {
   title: 'Diapositives',
-  help: 'Chaque étape a sa diapositive, et chaque question précède sa réponse. Sur chacune, un lien et un QR code ouvrent la simulation.',
+  help: 'Chaque étape a sa diapositive, et chaque question précède sa réponse. Un lien et un QR code ouvrent la simulation depuis sa diapositive.',
   prepare: 'Préparer les diapositives',
   preparing: 'Création des diapositives…',
   ready: (count) =>

@@ -1,0 +1,44 @@
+// What replaces the start page while the projector is on: a course plan's cover, or one of the teacher's own slides.
+import { useEffect, useState } from 'react'
+import { listPoints, type Plan } from '../../../runs/plans/plan.ts'
+import { isPageHash } from '../../../session/navigation/router.ts'
+import { findPlan } from '../../learn/course/followedPart.ts'
+import { findSlidePosition, planIdFromHash } from '../../learn/course/navigation.ts'
+import { useText } from '../../ui/i18n/messages.ts'
+import { coverLink } from './classLinks.ts'
+import { FittedPoints } from './FittedPoints.tsx'
+import { ProjectedLink } from './ProjectedLink.tsx'
+import { ProjectedText } from './ProjectedText.tsx'
+import { ProjectorFrame } from './ProjectorFrame.tsx'
+import { closeProjector } from './projectorMode.ts'
+import css from './Slides.module.css'
+import { useTextSlideKeys } from './useTextSlideKeys.ts'
+
+/** `hash` is the start page's, which it keeps until the next part has loaded. */
+export function ProjectedPlan({ hash }: { readonly hash: string }) {
+  const plan = findPlan(planIdFromHash(hash))
+  const slide = findSlidePosition(hash)
+  // A quick press may already have led on to a run when this page appears.
+  const isOtherPage = !plan && isPageHash(hash)
+  useEffect(() => {
+    if (isOtherPage) closeProjector()
+  }, [isOtherPage])
+  return slide ? <ProjectedText position={slide} /> : plan && <Cover plan={plan} />
+}
+
+/** The plan's title, its objectives or else its parts, and the link that opens it. */
+function Cover({ plan }: { readonly plan: Plan }) {
+  const text = useText()
+  const points = plan.objectives ? listPoints(text(plan.objectives)) : plan.parts.map(({ title }) => text(title))
+  const [hash, setHash] = useState<string>()
+  useEffect(() => void coverLink(plan).then(setHash), [plan])
+  useTextSlideKeys()
+  return (
+    <ProjectorFrame title={text(plan.title)} headline={<p className={css.coverTitle}>{text(plan.title)}</p>} hasSlides>
+      <div className={css.ending}>
+        <FittedPoints points={points} isNumbered maxSize={points.length === 1 ? 1.7 : 1} />
+        {hash && <ProjectedLink hash={hash} isLarge />}
+      </div>
+    </ProjectorFrame>
+  )
+}
