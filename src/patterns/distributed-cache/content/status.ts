@@ -21,6 +21,7 @@ import { CACHE_TIMEOUT_MS, type CacheSettings } from '../parameters.ts'
 import { cacheFields } from '../protocol/cache.ts'
 import { APPS } from '../protocol/client.ts'
 import { type CacheTrace, expiringKeyOf } from '../protocol/trace.ts'
+import { findAbandonedLease, leasesFold } from './abandonedLeases.ts'
 
 /** When the TTL of each key's latest value ends (µs). Until then, the cache can serve it as stale, even once it is deleted. */
 const expiriesFold: TraceFold<Readonly<Record<string, number>>, CacheTrace> = {
@@ -36,7 +37,11 @@ const expiriesFold: TraceFold<Readonly<Record<string, number>>, CacheTrace> = {
   },
 }
 
-const fold = combineFolds({ copies: { start: NO_COPIES, next: nextCopies }, expiries: expiriesFold })
+const fold = combineFolds({
+  copies: { start: NO_COPIES, next: nextCopies },
+  expiries: expiriesFold,
+  leases: leasesFold,
+})
 
 type Folded = typeof fold.start
 
@@ -73,7 +78,7 @@ export function statusRules(settings: CacheSettings, variant: string): StatusRul
       const unserved = findUnserved(shop)
       if (unserved?.level === 'stopped') return unserved
       const fault = findSlowness(shop) ?? unserved ?? findNoCache(shop) ?? findFullDisk(present, ['db'])
-      return fault ?? findStaleness(shop) ?? healthy(shop)
+      return fault ?? findStaleness(shop) ?? findLeaseWait(shop) ?? healthy(shop)
     },
   }
 }
@@ -141,6 +146,22 @@ function findNoCache({ noCache }: Shop): Ruling | undefined {
     fr: `chaque lecture l’attend ${fr}, puis interroge @db`,
   }
   return explain({ level: 'degraded', cause: noCache, effect })
+}
+
+function findLeaseWait(shop: Shop): Ruling | undefined {
+  const lease = findAbandonedLease(shop.folded.leases, shop)
+  if (!lease) return undefined
+  const [reads, lectures] = shop.settings.keys > 1 ? ['Some reads', 'Certaines lectures'] : ['Reads', 'Les lectures']
+  const [failed, aEchoue] =
+    lease.stage === 'failed'
+      ? ['could not fill @cache', 'n’a pas pu remplir @cache']
+      : ['got no reply in time', 'n’a pas eu de réponse à temps']
+  const { en, fr } = formatMs(shop.settings.leaseTime)
+  return say(
+    'partly-down',
+    `${reads} wait for a lease whose holder ${failed}, until it expires. A lease lasts ${en}.`,
+    `${lectures} attendent l’expiration d’un bail dont le détenteur ${aEchoue}. Un bail dure ${fr}.`,
+  )
 }
 
 /** A price is stale in any case while the write travels from the database to the cache. */
