@@ -7,7 +7,37 @@ import { US_PER_S } from '../../../src/sim/time.ts'
 import starter from '../../../src/templates/starter-pattern/pattern.ts'
 import { parseLines } from '../../recovery/repairedRuns.ts'
 
+const withLongLease = (...interventions: string[]): RunDescription => ({
+  pattern: 'distributed-cache',
+  variant: 'leases',
+  parameters: { leaseTime: 10_000, ttl: 60, writeShare: 0 },
+  interventions,
+})
+const NO_REPLY_FOR_LEASE =
+  /^degraded: Reads wait for a lease whose holder got no reply in time, until it expires\. A lease lasts 10\ss\.$/
+
 const CASES: readonly (readonly [RunDescription, RegExp])[] = [
+  [
+    { pattern: 'timeout', parameters: { workBank: 1500 } },
+    /^stopped: The bank takes too long, so calls outlast their 1\ss timeout\.$/,
+  ],
+  [
+    { pattern: 'timeout', parameters: { workBank: 1500 }, interventions: ['delay +20ms on shop--payment from 2s'] },
+    /^stopped: The bank takes too long, so calls outlast/,
+  ],
+  [
+    { pattern: 'timeout', parameters: { requestRate: 10 } },
+    /^stopped: The shop can handle only [\d.]+ of 10 requests a second, so calls time out while they wait for a worker\.$/,
+  ],
+  [withLongLease('cut db->app1 from 0s to 200ms'), NO_REPLY_FOR_LEASE],
+  [withLongLease('crash db at 0s', 'restart db at 1s'), NO_REPLY_FOR_LEASE],
+  [withLongLease('cut cache->app1 from 0s to 500ms'), NO_REPLY_FOR_LEASE],
+  [withLongLease('pause cache from 0s to 1s'), NO_REPLY_FOR_LEASE],
+  [
+    withLongLease('fail 100% at db from 0s to 1s'),
+    /^degraded: Reads wait for a lease whose holder could not fill the cache/,
+  ],
+  [withLongLease('pause db from 0s to 1s'), /^working: /],
   [
     { pattern: 'retry', interventions: ['drop 30% on service--* from 3s'] },
     /^degraded: The links of the service lose 30% of messages\. \d+ of the last 20 requests failed\. The client retries while its budget lasts\.$/,

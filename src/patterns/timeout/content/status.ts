@@ -2,13 +2,14 @@
 
 import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
-import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
+import { meanWorkMs, workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { deliveryRatio } from '../../../pattern-parts/status/duplicates.ts'
 import { type Load, nodesOn, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain, type Hop } from '../../../pattern-parts/status/strain.ts'
 import {
   describeCapacity,
+  describeLongCalls,
   diagnoseRoute,
   isFatal,
   queuedAt,
@@ -72,16 +73,22 @@ function statusOf(present: Now, settings: TimeoutSettings, variant: string): Rul
   if (blocked?.level === 'stopped') return blocked
   const load = loadOfShop(present, settings, ofShop)
   const queued = queuedAt(present, 'shop')
-  const cause = trouble?.cause ?? (load.arriving > load.capacity ? describeCapacity(present, load) : undefined)
+  // If three calls in four are too long anyway, more workers are no remedy.
+  const isTooLong = outlastsTimeout(present, route, 1 / 4)
+  const overload = isTooLong ? describeLongCalls(present, [route]) : describeCapacity(present, load)
+  const cause = trouble?.cause ?? (load.arriving > load.capacity ? overload : undefined)
   // Only a deadline removes a call from the queue once its client has given up.
   const isHopeless =
     load.arriving > 1.2 * load.capacity && (1000 * (queued + 1)) / load.capacity > route.timeoutMs && queued > 0
   if (cause && isHopeless && variant === 'fixed' && trouble?.symptom !== 'errors' && trouble?.symptom !== 'loss') {
-    const effect = {
-      en: 'calls time out while they wait for a worker',
-      fr: 'les appels expirent en attendant un worker',
-    }
-    return explain({ level: 'stopped', cause, effect })
+    const { en, fr } = formatMs(route.timeoutMs)
+    const effect = isTooLong
+      ? { en: `calls outlast their ${en} timeout`, fr: `les appels dépassent leur timeout de ${fr}` }
+      : { en: 'calls time out while they wait for a worker', fr: 'les appels expirent en attendant un worker' }
+    // A delay gets no blame for calls that are too long without it.
+    const unstrained = { ...present, faults: { ...present.faults, slow: {}, delays: [] } }
+    const isLongAnyway = isTooLong && outlastsTimeout(unstrained, route, 1 / 2)
+    return explain({ level: 'stopped', cause: isLongAnyway ? overload : cause, effect })
   }
   const isLossy = findStrain(present, nodesOn(ofShop))?.lossPercent
   if (trouble) return explain(trouble, isLossy ? describeBlocking(ofShop) : undefined)
@@ -91,13 +98,21 @@ function statusOf(present: Now, settings: TimeoutSettings, variant: string): Rul
     ['# call is queued at @shop', '# calls are queued at @shop'],
     ['# appel attend dans la file de @shop', '# appels attendent dans la file de @shop'],
   )
-  if (cause || queued > (present.wasWorking ? 2 * settings.workers : 0)) return counting(cause ?? backlog, HELD_WORKER)
+  if (cause || queued > (present.wasWorking ? 2 * settings.workers : 0))
+    return isTooLong ? counting(cause ?? overload) : counting(cause ?? backlog, HELD_WORKER)
   const mean = formatMs(10 * Math.round(timesOf(present, route).meanMs / 10))
   return say(
     'working',
     `All three servers are working, and a call through them takes about ${mean.en}.`,
     `Les trois serveurs fonctionnent, et un appel les traverse en ${mean.fr} environ.`,
   )
+}
+
+/** True if a call that waits for no worker still times out, when its service times are at this quantile. */
+function outlastsTimeout(present: Now, route: Route, quantile: number): boolean {
+  const random = quantile * 0x1_0000_0000
+  const stops = route.stops.map((stop) => ({ ...stop, workMs: workMs(stop.workMs ?? 0, random, route.settings) }))
+  return timesOf(present, { ...route, stops, settings: { ...route.settings, jitter: 0 } }).meanMs > route.timeoutMs
 }
 
 const HELD_WORKER = {
