@@ -111,7 +111,7 @@ function findStop(now: Now): Ruling | undefined {
   }
   if (!settings.persistence && nodes[broker]?.status === 'crashed') {
     const lost = {
-      en: 'Without persistence, its sessions and queues are lost.',
+      en: 'Without persistence, sessions and queues are lost.',
       fr: 'Faute de persistance, ses sessions et ses files sont perdues.',
     }
     return explain({ level: 'stopped', cause, effect }, lost)

@@ -19,6 +19,8 @@ export interface History {
   readonly processed: Readonly<Record<string, SortedMap<number>>>
   /** By receiver, the messages that it was owed when it last reconnected. */
   readonly missed: Readonly<Record<string, readonly number[]>>
+  /** By receiver, the messages that the broker last listed in its session. A crashed broker shows none. */
+  readonly kept: Partial<Record<string, readonly number[] | null>>
 }
 
 export type Props = SceneProps<History, PubSubSettings, PubSubTrace>
@@ -31,10 +33,14 @@ function handedOverIn(event: TraceEvent<PubSubTrace>, hub: string): number {
 export function historyFold(variant: string): TraceFold<History, PubSubTrace> {
   const fold = deliveriesFold(variant)
   return {
-    start: { deliveries: fold.start, handedOver: 0, processed: {}, missed: {} },
+    start: { deliveries: fold.start, handedOver: 0, processed: {}, missed: {}, kept: {} },
     next: (history, event, id) => {
       const handedOver = handedOverIn(event, hubOf(variant))
-      const before = handedOver > history.handedOver ? { ...history, handedOver } : history
+      const latest = handedOver > history.handedOver ? { ...history, handedOver } : history
+      const before =
+        event.type === 'node.context' && event.node === hubOf(variant)
+          ? { ...latest, kept: { ...latest.kept, ...sessionFields.changedBy(event) } }
+          : latest
       const deliveries = fold.next(before.deliveries, event, id)
       if (event.type === 'message.sent' && event.message.type === 'CONNACK') {
         const missed = { ...before.missed, [event.to]: receiverOf(deliveries, event.to).owed.keys() }
@@ -59,7 +65,7 @@ const DELIVERY_STEPS: readonly PubSubTrace['message']['type'][] = ['PUBACK', 'PU
 type Moment = Pick<Props, 'variant' | 'folded'> & { readonly snapshot: Pick<Props['snapshot'], 'nodes' | 'flights'> }
 
 export function fatesOf(
-  { snapshot, variant, folded: { deliveries, handedOver, processed, missed } }: Moment,
+  { snapshot, variant, folded: { deliveries, handedOver, processed, missed, kept } }: Moment,
   id: string,
 ) {
   const hub = snapshot.nodes[hubOf(variant)]
@@ -75,16 +81,17 @@ export function fatesOf(
     variant === 'inTurn' ? (callerFields.of(hub).open ?? 0) : Number(hub?.disk[RETAINED_KEY]?.synced === false)
   const newest = (variant === 'inTurn' ? deliveries.published : deliveries.accepted) - unsent
   const session = sessionFields.of(hub)[id]
-  const listed = session ?? []
+  // Until a crashed broker restarts, it is not known which of the messages that it kept have survived.
+  const isDown = hub?.status === 'crashed'
+  const listed = (isDown ? kept[id] : session) ?? []
   const missing = owed.keys().filter((message) => message <= newest && !listed.includes(message))
   // The broker lists only the start of a long backlog.
   const unlisted = backlog > listed.length ? missing.filter((message) => message > Number(listed.at(-1))) : []
-  // Until a crashed hub restarts, it is not known which messages have survived.
-  const unkept = hub?.status === 'crashed' ? [] : missing.slice(0, missing.length - unlisted.length)
+  const unkept = missing.slice(0, missing.length - unlisted.length)
   return {
     hasSession: Boolean(session),
     /** The broker also holds a message while it is being delivered, but a message is drawn in one place only. */
-    waiting: [...listed, ...unlisted].filter(
+    waiting: (isDown ? [] : [...listed, ...unlisted]).filter(
       (message) => !underWay.includes(message) && !(isAcknowledging && timesProcessed(message) > 0),
     ),
     lost: unkept.filter((message) => message <= handedOver && !underWay.includes(message)),

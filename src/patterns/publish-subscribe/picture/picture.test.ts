@@ -30,3 +30,15 @@ test('a message that the publisher keeps for a paused broker is not lost', () =>
   const description = anyPicture.describe(createMomentFactory(anyPicture)(finalSample(pattern, spec)))
   expect(description).toMatch(/Subscriber 1, 8 received, \d queued, 0 lost/)
 })
+
+test.each([
+  // Subscriber 2's copies are still in its persistent session.
+  [3200, /Subscriber 2, \d received, 0 queued, 0 lost.*Subscriber 3, \d received, 0 queued, [1-9] lost/],
+  [4450, /Subscriber 1, \d+ received, 0 queued, 0 lost.*Subscriber 3, \d received, 0 queued, 4 lost/],
+])('a crash of the broker at %i ms leaves the lost messages, and adds none that it kept', (crashMs, expected) => {
+  const anyPicture: Picture<unknown> = picture
+  const opening = situationSpec(pattern, 'kept-or-lost')
+  const interventions = [...(opening.interventions ?? []), `crash broker at ${crashMs}ms`]
+  const sample = finalSample(pattern, { ...opening, interventions, untilMs: 7000 })
+  expect(anyPicture.describe(createMomentFactory(anyPicture)(sample))).toMatch(expected)
+})
