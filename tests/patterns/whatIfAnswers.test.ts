@@ -1,6 +1,7 @@
 // What a class is told when it adds a fault or a repair to a story.
 import { describe, expect, test } from 'vitest'
 import { createObserver } from '../../src/impact/observer.ts'
+import { describeWhatIf } from '../../src/impact/whatIf.ts'
 import { withRepairs } from '../../src/impact/withRepairs.ts'
 import { checkRun } from '../../src/runs/reading/checkRun.ts'
 import { listLaterLines } from '../../src/runs/scripts/laterLines.ts'
@@ -158,6 +159,15 @@ describe('the answer', () => {
     expect(outcome.baseline).toEqual({ change: expect.anything(), status: expect.anything() })
   })
 
+  test('shows that a fourth partition lets the idle consumer work off the lag', async () => {
+    const { story, pattern, t } = await startWhatIf('partitioned-log/one-consumer-too-many', 'idle-consumer')
+    const run = { ...story, parameters: { ...story.parameters, partitions: 4 } }
+    const outcome = describeWhatIf(story, run, pattern)
+    expect(outcome.says.en).toMatch(/^Group A has a lag of 365\. Its consumers read/)
+    expect(outcome).toMatchObject(endingWithout('your change', /a lag of 540\. It can process only 49 of 60/))
+    expect(createObserver(run, pattern)(run, t).history.statusAt(t)?.says.en).toMatch(/a lag of 3[89]\d\./)
+  })
+
   test('leaves out a baseline that works', async () => {
     const { outcome } = await ask(RAFT, 'two-servers-down', 'crash s3 at NOW')
     expect([outcome.baseline, outcome.endsAtSameLevel]).toEqual([undefined, undefined])
@@ -270,13 +280,16 @@ describe('the story’s script', () => {
     expect(stopsBaselineScript(story, run(), pattern)).toBe(false)
   })
 
-  test('has faults after the step, until the user’s own fault stops them', async () => {
-    const { story, run, pattern, t, add } = await startWhatIf('partitioned-log/one-consumer-too-many', 'idle-consumer')
+  test('has later faults, until the user’s own fault stops them', async () => {
+    const { story, run, pattern, t, add } = await startWhatIf(
+      'partitioned-log/one-consumer-too-many',
+      'spare-takes-over',
+    )
     const listAfter = (us: number) =>
       listLaterLines(story, run(), pattern, us).map(({ line }) => printIntervention(line))
-    expect([listAfter(t), listAfter(story.until)]).toEqual([['crash c2 at 19s'], []])
-    add('crash c1 at NOW')
-    expect(listAfter(t)).toEqual([])
+    expect([listAfter(18_000_000), listAfter(t)]).toEqual([['crash c2 at 19s'], []])
+    add('crash c1 at 18s')
+    expect(listAfter(18_000_000)).toEqual([])
   })
 
   test.each([

@@ -193,7 +193,7 @@ test('an embedded “what if?” says that the script has stopped, and unfolds i
   await expect(strip.getByRole('button', { name: 'Next in the story: Restart s4 · Restart s5' })).toBeFocused()
 })
 
-test('after a setting, a “what if?” lists the story’s later faults, and a 4:3 projector has room for its track', async ({
+test('with a fourth partition, the idle consumer works off the lag, and a 4:3 projector has room for the track', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
@@ -202,15 +202,13 @@ test('after a setting, a “what if?” lists the story’s later faults, and a 
   await page.getByRole('textbox', { name: 'Partitions', exact: true }).fill('4')
   await page.keyboard.press('Enter')
   await labOf(page).seek('end')
-  const events = page.getByRole('region', { name: 'What if…?' }).getByRole('listitem')
-  await expect(events).toHaveText([/^19\.000\ss Consumer 2 crashes \(part of the story\)\.$/])
+  await expect(page.getByRole('banner')).toContainText(/a lag of\s365\. Its consumers read/)
+  await expect(page.getByRole('region', { name: 'What if…?' }).getByText(/a lag of\s540/)).toBeVisible()
   const track = page.getByRole('slider', { name: 'Requests and status over time' })
   expect((await track.boundingBox())?.width).toBeGreaterThan(150)
 })
 
-test('a “what if?” lists the story’s restart, which a setting would get the credit for @exhaustive', async ({
-  page,
-}) => {
+test('a “what if?” lists the story’s restart, which a setting would get the credit for', async ({ page }) => {
   await startWhatIf(page, 'two-phase-commit?story=nobody-knows&step=blocked-transfers')
   await page.getByRole('button', { name: 'Parameters' }).press('Enter')
   await page.getByRole('textbox', { name: 'Decision timeout' }).fill('100')

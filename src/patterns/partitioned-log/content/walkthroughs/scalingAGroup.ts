@@ -12,6 +12,15 @@ const THIRD_JOINS_MS = 9000
 const FOURTH_JOINS_MS = 14_000
 const CRASH_MS = 19_000
 
+const JOINS = [
+  'do c2 leave at 0s',
+  'do c3 leave at 0s',
+  'do c4 leave at 0s',
+  `do c2 join at ${SECOND_JOINS_MS}ms`,
+  `do c3 join at ${THIRD_JOINS_MS}ms`,
+  `do c4 join at ${FOURTH_JOINS_MS}ms`,
+]
+
 /** In records per second: a batch of four takes about 250 ms. The steps measure the rate well after each rebalance. */
 const RATE_PER_CONSUMER = 16
 
@@ -46,15 +55,7 @@ export const scalingAGroup: Walkthrough<LogSettings> = {
       jitter: 0,
     },
     untilMs: 25_000,
-    interventions: [
-      'do c2 leave at 0s',
-      'do c3 leave at 0s',
-      'do c4 leave at 0s',
-      `do c2 join at ${SECOND_JOINS_MS}ms`,
-      `do c3 join at ${THIRD_JOINS_MS}ms`,
-      `do c4 join at ${FOURTH_JOINS_MS}ms`,
-      `crash c2 at ${CRASH_MS}ms`,
-    ],
+    interventions: JOINS,
   },
   steps: [
     {
@@ -272,6 +273,8 @@ export const scalingAGroup: Walkthrough<LogSettings> = {
     },
     {
       id: 'spare-takes-over',
+      // Only this step has the crash, which would hide what a fourth partition changes in a “what if?” on an earlier one.
+      run: { interventions: [...JOINS, `crash c2 at ${CRASH_MS}ms`] },
       until: CRASH_MS + 5020,
       leadIn: {
         en: '@c2 is about to crash. Keep an eye on its partition, and on the group’s rate.',
