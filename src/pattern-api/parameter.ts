@@ -27,6 +27,8 @@ export interface NumberParameter<Id extends string = string> extends ParameterBa
   readonly default: number
   /** For a protection that is off at 0: a usual value, which the next step may offer. */
   readonly onValue?: number
+  /** What 0 stands for, if it is no quantity: "no limit". Advice to choose 0 adds these words. */
+  readonly zeroMeans?: LocalizedText
   /** Set if it can help by luck, by moving the work away from a fault. The next step never offers it against this harm. */
   readonly isNoRemedyFor?: 'violations' | 'anything'
 }

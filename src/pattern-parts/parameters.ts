@@ -16,7 +16,7 @@ export function number<const Id extends string>(
   unit: NumberParameter['unit'] | null,
   [min, max, step = 1]: Range,
   defaultValue: number,
-  info: ParameterInfo & Pick<NumberParameter, 'onValue' | 'isNoRemedyFor'>,
+  info: ParameterInfo & Pick<NumberParameter, 'onValue' | 'zeroMeans' | 'isNoRemedyFor'>,
 ): NumberParameter<Id> {
   return { kind: 'number', id, ...(unit && { unit }), min, max, step, default: defaultValue, ...info }
 }

@@ -96,6 +96,7 @@ export const parameters = [
   }),
   number('panicThreshold', '%', [0, 100, 5], 0, {
     onValue: 50,
+    zeroMeans: { en: 'off', fr: 'désactivé' },
     title: { en: 'Panic threshold', fr: 'Seuil de panique' },
     help: {
       en: 'If the share of healthy servers falls below this value, the load balancer ignores the health checks and uses every server (Envoy `healthy_panic_threshold`). 0 disables it.',

@@ -106,6 +106,7 @@ const durability = [
       en: 'How long a partition keeps a record (retention.ms). At 0, there is no time limit.',
       fr: 'Durée de conservation d’un message dans une partition (retention.ms). À 0, cette durée est illimitée.',
     },
+    zeroMeans: { en: 'no limit', fr: 'sans limite' },
   }),
   safeguard('enableIdempotence', {
     title: { en: 'Idempotent producer', fr: 'Producteur idempotent' },

@@ -36,7 +36,9 @@ export function describeSetting(parameter: Parameter, value: ParameterValue): Lo
   const unit = parameter.kind === 'number' && parameter.unit !== 'nodes' && parameter.unit !== 'calls' && parameter.unit
   const withUnit = (lang: Language) => (unit === '%' && lang === 'en' ? unit : unit ? NNBSP + unit : '')
   const to = choice ? quote(choice.title) : inBoth((lang) => formatNumber(Number(value), lang) + withUnit(lang))
-  return { en: `Set ${en} to ${to.en}`, fr: `Régler ${fr} sur ${to.fr}` }
+  const meaning = parameter.kind === 'number' && value === 0 && parameter.zeroMeans
+  const gloss = inBoth((lang) => (meaning ? ` (${meaning[lang]})` : ''))
+  return { en: `Set ${en} to ${to.en}${gloss.en}`, fr: `Régler ${fr} sur ${to.fr}${gloss.fr}` }
 }
 
 export function describeVariant({ title }: Variant): LocalizedText {
