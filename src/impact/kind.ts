@@ -59,7 +59,8 @@ export function kindOf(run: Period, healthy: Period, unsent: number): ImpactKind
     slowAfter(duration + requests.slowest) >= requests.lastSilence.duration
   const wasStopped = hasBeen(run, 'stopped') && !hasBeen(healthy, 'stopped')
   const hasFailures = isMoreThanChance(countFailures(requests.counts) + unsent, countFailures(usual.counts))
-  const hasLostWork = status.kind === 'some-failed' && healthy.status.kind !== status.kind
+  const hasLostMore = isMoreThanChance(status.lostCount ?? 0, healthy.status.lostCount ?? 0)
+  const hasLostWork = status.kind === 'some-failed' && (healthy.status.kind !== status.kind || hasLostMore)
   const isOverdue = requests.longestWait > slowAfter(Math.max(requests.slowest, usual.slowest, usual.longestWait))
   const isSlower = requests.median > slowAfter(usual.median) || requests.slowest > slowAfter(usual.slowest)
   // An overloaded system ends `stopped` without the faults too, but may serve requests until then.

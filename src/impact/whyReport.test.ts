@@ -33,6 +33,36 @@ test('a skipped record is a failure, which committing after processing prevents'
   expect(impact?.says.en).toMatch(/skipped 1 record.*“After processing”/)
 })
 
+const SHORT_RETENTION = { retentionTime: 3, processingTime: 300 }
+
+test('an outage that skips more records than the settings do is a failure', { tags: 'long' }, async () => {
+  const lines = ['pause c1 from 5s to 15s', 'pause c2 from 5s to 15s']
+  const impact = await reportImpact(...(await runOf('partitioned-log', lines, 20, SHORT_RETENTION)))
+  expect(impact?.kind).toBe('some-failed')
+})
+
+test('a fault gets no blame for the records that the settings skip', { tags: 'long' }, async () => {
+  const lines = ['pause controller from 5s to 5.1s']
+  const impact = await reportImpact(...(await runOf('partitioned-log', lines, 20, SHORT_RETENTION)))
+  expect(impact?.status.says.en).toContain('has skipped')
+  expect(impact?.kind).not.toBe('some-failed')
+})
+
+test('advice to set a retention of 0 says what that means', { tags: 'long' }, async () => {
+  const lines = ['pause c1 from 5s to 15s', 'pause c2 from 5s to 15s']
+  const { impact } = await createWhyReport(...(await runOf('partitioned-log', lines, 20, { retentionTime: 3 })))
+  expect(impact?.says.en).toMatch(/set “Retention \(time\)” to 0\ss \(no limit\)/)
+  expect(impact?.says.fr).toMatch(/sur 0\ss \(sans limite\)/)
+})
+
+test('service is not back while reads wait for a lease', async () => {
+  const pattern = (await loadPattern('distributed-cache')) as Pattern
+  const spec = { variant: 'leases', parameters: { leaseTime: 5000 }, interventions: ['cut db->app1 from 0s to 200ms'] }
+  const impactAt = (untilMs: number) => reportImpact(simulateSpec(pattern, { ...spec, untilMs }).run, pattern)
+  expect(await impactAt(4000)).toMatchObject({ kind: 'partly-down', status: { level: 'degraded' } })
+  expect((await impactAt(8000))?.says.en).toContain('Service was interrupted, and is back.')
+})
+
 test.each(['crash n2 at 3s', 'crash n2 at 12s', 'drop 10% on * from 3s', 'drop 10% on * from 12s'])(
   'a cluster that its latency has stopped is already down under “%s”',
   { tags: 'long' },

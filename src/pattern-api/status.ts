@@ -30,6 +30,14 @@ export interface Status {
   readonly isFallback?: true
   /** Set if only the work that it has lost keeps it from being `working`, so that there is nothing left to repair. */
   readonly isRecovered?: true
+  /** The `count` of its `Loss`. */
+  readonly lostCount?: number
+}
+
+/** A clause that names lost work. */
+export interface Loss extends LocalizedText {
+  /** How much is lost. Give it if settings alone can lose work, so that `why` can tell what the faults add. */
+  readonly count?: number
 }
 
 /** What a pattern's rules find, before the judge adds what the marks show. */
@@ -90,7 +98,7 @@ export interface StatusRules<State = unknown, T extends TraceTypes = TraceTypes>
    */
   absorbs?(kind: InterventionKind, node: string | undefined, present: Present<State, T>): LocalizedText | undefined
   /** Returns a clause that names the acknowledged work that has been lost or skipped so far, if there is any. */
-  findLoss?(present: Present<State, T>): LocalizedText | undefined
+  findLoss?(present: Present<State, T>): Loss | undefined
   /**
    * Names the kind of a request, if they do not all take about as long, or returns null if its failure is no harm. The name
    * is in the plural, and feminine in French: "reads", « lectures ». It is asked again once the request has ended.

@@ -122,15 +122,17 @@ export function createJudge(
     const loss = rules?.findLoss?.(present)
     const disk = status.isFallback ? undefined : findFatalDisk(present)
     if (!loss) return { ...status, says: fitWords([says, effect, mechanism, disk]) }
+    const amount = loss.count !== undefined && { lostCount: loss.count }
     if (status.level === 'working')
       return {
+        ...amount,
         level: 'degraded',
         kind: 'some-failed',
         isRecovered: true,
         says: fitWords([toSentence(loss), says, mechanism, disk]),
       }
     const kind = status.kind === 'partly-down' ? status.kind : 'some-failed'
-    return { ...status, kind, says: fitWords([says, toSentence(loss), effect, mechanism, disk]) }
+    return { ...status, ...amount, kind, says: fitWords([says, toSentence(loss), effect, mechanism, disk]) }
   }
 
   /** Replaces a wrong ruling: names the settings' warning, or else the faults, and counts the requests sent since `from`. */

@@ -48,7 +48,8 @@ export function statusRules(settings: ConsistencySettings, variant: string): Sta
       }),
     }),
     kindOf: kindByClient(PEOPLE),
-    findLoss: ({ folded }) => (folded.lostUpdates > 0 ? describeLostUpdates(folded.lostUpdates) : undefined),
+    findLoss: ({ folded }) =>
+      folded.lostUpdates > 0 ? { ...describeLostUpdates(folded.lostUpdates), count: folded.lostUpdates } : undefined,
     status(present) {
       if (!PEOPLE.some(present.isRunning)) {
         const { en, fr } = describeMissing(present, PEOPLE, PEOPLE.length, REPLICAS)

@@ -2,7 +2,7 @@
 
 import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { explain, explainWith, say } from '../../../pattern-api/say.ts'
-import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import type { Loss, Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
 import { describeOut, findNoReply, membersOf } from '../../../pattern-parts/status/obstacles.ts'
@@ -189,9 +189,9 @@ function findWrongProjection(present: Present): LocalizedText | undefined {
   return undefined
 }
 
-function describeLostUpdates(count: number): LocalizedText | undefined {
+function describeLostUpdates(count: number): Loss | undefined {
   if (count === 0) return undefined
-  return counted(
+  const clause = counted(
     count,
     ['# change was stored without seeing the one before', '# changes were stored without seeing the one before'],
     [
@@ -199,6 +199,7 @@ function describeLostUpdates(count: number): LocalizedText | undefined {
       '# modifications ont été enregistrées sans tenir compte de la précédente',
     ],
   )
+  return { ...clause, count }
 }
 
 function following({ feeder }: Setup): Ruling {

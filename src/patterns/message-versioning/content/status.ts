@@ -1,7 +1,7 @@
 // The status: whether orders reach the topic, and whether each consumer gets them and can read their schema.
 
 import { counting, explain, say } from '../../../pattern-api/say.ts'
-import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import type { Loss, Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
 import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
@@ -89,11 +89,11 @@ export function statusRules(settings: VersioningSettings, variant: string): Stat
   }
 }
 
-function findSkipped(skipped: Skipped): LocalizedText | undefined {
+function findSkipped(skipped: Skipped): Loss | undefined {
   const [id, offsets] = Object.entries(skipped).sort(([, a], [, b]) => b.size - a.size)[0] ?? []
   if (!offsets?.size) return undefined
   const { en, fr } = counted(offsets.size, ['# message', '# messages'], ['# message', '# messages'])
-  return { en: `@${id} has skipped ${en} so far`, fr: `@${id} a sauté ${fr} jusqu’ici` }
+  return { en: `@${id} has skipped ${en} so far`, fr: `@${id} a sauté ${fr} jusqu’ici`, count: offsets.size }
 }
 
 const versionOf = ({ nodes }: Now, id: string) => versionFields.of(nodes[id]).version ?? 1

@@ -52,7 +52,8 @@ export function statusRules(settings: MultiLeaderSettings): StatusRules<Leaders,
       return kind === 'duplicate' ? ONCE : kind === 'traffic' ? LOCAL : undefined
     },
     kindOf: kindByClient(CLIENTS),
-    findLoss: ({ folded: { updates } }) => (updates.lostCount > 0 ? describeLostUpdates(updates.lostCount) : undefined),
+    findLoss: ({ folded: { updates } }) =>
+      updates.lostCount > 0 ? { ...describeLostUpdates(updates.lostCount), count: updates.lostCount } : undefined,
     status(present) {
       const ruling =
         findUnservedSite(present, settings) ??

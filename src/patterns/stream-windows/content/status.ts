@@ -1,7 +1,7 @@
 // The status: whether windows fire, and whether they count the right events.
 
 import { explain, formatMs, say } from '../../../pattern-api/say.ts'
-import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import type { Loss, Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { fallingBehind } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
@@ -13,7 +13,6 @@ import { findBarrier } from '../../../sim/interventions/activeFaults.ts'
 import { timeOfDay } from '../../../sim/kernel/clock.ts'
 import { clockAt } from '../../../sim/replay/clockAt.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'
 import { formatTime } from '../claims/wording.ts'
 import { EVENT_TIME, type WindowSettings } from '../parameters.ts'
@@ -81,9 +80,10 @@ export function statusRules(settings: WindowSettings, variant: string): StatusRu
   }
 }
 
-function findLoss({ events, results, discarded }: Losses): LocalizedText | undefined {
-  if (events + results + discarded === 0) return undefined
-  return joinPhrases([
+function findLoss({ events, results, discarded }: Losses): Loss | undefined {
+  const count = events + results + discarded
+  if (count === 0) return undefined
+  const clause = joinPhrases([
     events > 0 &&
       counted(events, ['# event is lost', '# events are lost'], ['# événement est perdu', '# événements sont perdus']),
     results > 0 &&
@@ -95,6 +95,7 @@ function findLoss({ events, results, discarded }: Losses): LocalizedText | undef
         ['# événement trop tardif a été mis au rebut', '# événements trop tardifs ont été mis au rebut'],
       ),
   ])
+  return { ...clause, count }
 }
 
 function findStop(present: Now): Ruling | undefined {

@@ -64,11 +64,14 @@ export function statusRules(settings: LockingSettings, variant: string): StatusR
     }),
     findLoss: ({ folded: { updates } }) =>
       updates.lost > 0
-        ? counted(
-            updates.lost,
-            ['# committed update was overwritten', '# committed updates were overwritten'],
-            ['# mise à jour validée a été écrasée', '# mises à jour validées ont été écrasées'],
-          )
+        ? {
+            ...counted(
+              updates.lost,
+              ['# committed update was overwritten', '# committed updates were overwritten'],
+              ['# mise à jour validée a été écrasée', '# mises à jour validées ont été écrasées'],
+            ),
+            count: updates.lost,
+          }
         : undefined,
     markOf: ({ completed }) => (completed.value === 'busy' ? 'refused' : undefined),
     status: (present) =>

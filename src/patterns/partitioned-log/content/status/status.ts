@@ -1,14 +1,13 @@
 // The status: whether each partition takes writes, and then whether each group reads them.
 
 import { say } from '../../../../pattern-api/say.ts'
-import type { Present, Ruling, StatusRules } from '../../../../pattern-api/status.ts'
+import type { Loss, Present, Ruling, StatusRules } from '../../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../../pattern-parts/status/absorbed.ts'
 import { findRepeats } from '../../../../pattern-parts/status/duplicates.ts'
 import { absorbingWithDisks } from '../../../../pattern-parts/status/fullDisk.ts'
 import { describeMissing, describeOut } from '../../../../pattern-parts/status/obstacles.ts'
 import { WRITES } from '../../../../pattern-parts/status/requestKinds.ts'
 import { type Hop, STRAINS } from '../../../../pattern-parts/status/strain.ts'
-import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { counted, joinPhrases } from '../../../../text/sentences.ts'
 import type { LogSettings } from '../../parameters.ts'
 import { countSkipped } from '../../picture/skippedRecords.ts'
@@ -64,12 +63,12 @@ export function statusRules(settings: LogSettings): StatusRules<Decided, LogTrac
   }
 }
 
-function findLoss({ lost, skipped }: Decided, settings: LogSettings): LocalizedText | undefined {
+function findLoss({ lost, skipped }: Decided, settings: LogSettings): Loss | undefined {
   const group = groupsOf(settings).find((id) => countSkipped(skipped, id) > 0)
   if (lost.count === 0 && !group) return undefined
   const [en, fr] = settings.acks === '0' ? ['sent', 'envoyé'] : ['acknowledged', 'acquitté']
   const letter = groupLetter(group ?? '')
-  return joinPhrases([
+  const clause = joinPhrases([
     lost.count > 0 &&
       counted(
         lost.count,
@@ -83,6 +82,7 @@ function findLoss({ lost, skipped }: Decided, settings: LogSettings): LocalizedT
         [`le groupe ${letter} a sauté # message`, `le groupe ${letter} a sauté # messages`],
       ),
   ])
+  return { ...clause, count: groupsOf(settings).reduce((sum, id) => sum + countSkipped(skipped, id), lost.count) }
 }
 
 /** The rules know what a broker does without its disk, but not the other nodes. */
