@@ -64,6 +64,19 @@ test('a repair that follows a violation is seen to work, in the panel and in the
   await expect(lab.card.locator('[data-unfolded]')).toHaveCSS('background-color', red)
 })
 
+test('a violation that the repair causes leaves the card red, and it says that the system works again', async ({
+  page,
+}) => {
+  const lab = await visit(page, '#/distributed-cache?situation=time-saved&do=crash+cache+at+815ms&at=1530ms')
+  await lab.card.getByRole('button', { name: 'Restart the cache' }).press('Enter')
+  await expect(page).toHaveURL(/restart\+cache/)
+  await lab.seekToEnd()
+  await expect(lab.card.getByText(/^1 claim violated at .*Stampede protection/)).toBeVisible()
+  await expect(lab.card.getByText(/^Now: The system works again\. Reads try the cache/)).toBeVisible()
+  await expect(page.getByText(/^Status: Now: The system works again\./)).toBeAttached()
+  await expect(lab.level).toHaveCount(0)
+})
+
 for (const [fault, item, repaired] of [
   ['crash+a+at+1s', /^Restart/, /restart\+a\+at\+2\.001s/],
   ['pause+a+from+1s', /^Resume/, /to\+2\.001s/],

@@ -1,6 +1,6 @@
-// Beside a violation, the card says that the system works only once a repair has followed that violation.
+// Beside a violation, the card names the level `working` only once a repair has followed that violation.
 import { expect, test } from 'vitest'
-import { isRepaired } from '../../../src/app/display/status/isRepaired.ts'
+import { isOutageOver, isRepaired } from '../../../src/app/display/status/isRepaired.ts'
 import { cardLevel, cardSentence, shownLevel } from '../../../src/app/display/status/shownLevel.ts'
 import { statusTexts } from '../../../src/app/display/status/texts.ts'
 import { createObserver } from '../../../src/impact/observer.ts'
@@ -28,9 +28,11 @@ async function cardOf(situation: string, added: readonly string[], seconds: numb
   const { history, violated } = createObserver(run, pattern)(run, t)
   expect(violated).not.toEqual([])
   const status = history.statusAt(t) as Status
+  const frame = { t, snapshot: recording.snapshotAt(t) }
   const violation = {
     says: '',
-    isRepaired: isRepaired(run, pattern, topology, { t, snapshot: recording.snapshotAt(t) }),
+    isRepaired: isRepaired(run, pattern, topology, frame),
+    isOutageOver: isOutageOver(run, pattern, topology, frame, history.changes),
   }
   return { status, name: cardLevel(status, violation, 'en')?.name, says: cardSentence(status, violation, 'en') }
 }
@@ -53,9 +55,6 @@ test.each([
 
 test.each([
   ['a run that has had no fault', 'logical-clocks/lamport-timestamps', []],
-  ['a violation that follows the fault’s end', 'retry/ordered-twice', []],
-  ['a second violation that follows the repair', 'consistency-models/long-fork', ['heal at 2.2s']],
-  ['a later fault that has no duration', 'retry/ordered-twice', ['skew service +5ms at 4s', 'skew service -5ms at 4s']],
   ['another fault that is still in force', ELECTION, ['pause n1 from 1.5s']],
   ['a fault that will end later', ELECTION, ['pause n1 from 1.5s to 12s']],
   ['another node that is still down', ELECTION, ['crash n1 at 3s']],
@@ -63,6 +62,20 @@ test.each([
 ])('a working system has no level beside %s, and its sentence is about now', async (_, situation, lines) => {
   const { status, name, says } = await cardOf(situation, lines, 8)
   expect([status.level, name, says]).toEqual(['working', undefined, `Now: ${status.says.en}`])
+})
+
+test.each([
+  [
+    'a violation that a restart causes',
+    'distributed-cache/time-saved',
+    ['crash cache at 815ms', 'restart cache at 1.53s'],
+  ],
+  ['a violation that follows the fault’s end', 'retry/ordered-twice', []],
+  ['a second violation that follows the repair', 'consistency-models/long-fork', ['heal at 2.2s']],
+  ['a later fault that has no duration', 'retry/ordered-twice', ['skew service +5ms at 4s', 'skew service -5ms at 4s']],
+])('once an outage is over, the card has no level beside %s, but says that it works', async (_, situation, lines) => {
+  const { status, name, says } = await cardOf(situation, lines, 8)
+  expect([name, says]).toEqual([undefined, `Now: The system works again. ${status.says.en}`])
 })
 
 test('a system that has lost work keeps its level after the repair', async () => {

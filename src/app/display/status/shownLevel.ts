@@ -1,7 +1,7 @@
 import { LEVEL_NAMES } from '../../../impact/status/levelNames.ts'
 import type { Level, Status } from '../../../pattern-api/status.ts'
 import type { Language } from '../../../text/localizedText.ts'
-import { withLeadIn } from '../../../text/sentences.ts'
+import { joinSentences, withLeadIn } from '../../../text/sentences.ts'
 import { statusTexts } from './texts.ts'
 
 /** The violations at the playhead. */
@@ -10,6 +10,8 @@ export interface ShownViolation {
   readonly says: string
   /** True once every fault has ended, the last of them after the latest violation. */
   readonly isRepaired: boolean
+  /** True once the faults that had degraded or stopped the system have ended, even if a violation came later. */
+  readonly isOutageOver: boolean
 }
 
 /** The level to name. Beside a violation, nothing may suggest that all is well. */
@@ -30,9 +32,11 @@ export function cardLevel(
 }
 
 const NOW = { en: 'Now', fr: 'Maintenant' }
+const WORKS_AGAIN = { en: 'The system works again.', fr: 'Le système fonctionne de nouveau.' }
 
 /** The card's sentence. Right under a violation, with no level between them, a healthy one would read like its reason. */
 export function cardSentence(status: Status, violation: ShownViolation | undefined, language: Language): string {
   const isLevelHidden = status.level === 'working' && violation !== undefined && !violation.isRepaired
-  return (isLevelHidden ? withLeadIn(NOW, status.says) : status.says)[language]
+  if (!isLevelHidden) return status.says[language]
+  return withLeadIn(NOW, joinSentences([violation.isOutageOver && WORKS_AGAIN, status.says]))[language]
 }

@@ -1,9 +1,9 @@
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { useSession } from '../../../session/store.ts'
+import { statusHistory, useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { useAtPlayhead } from '../../display/playback/useFrame.ts'
-import { isRepaired } from '../../display/status/isRepaired.ts'
+import { isOutageOver, isRepaired } from '../../display/status/isRepaired.ts'
 import type { ShownViolation } from '../../display/status/shownLevel.ts'
 import { statusTexts } from '../../display/status/texts.ts'
 import { MESSAGES, useMessages } from '../../ui/i18n/messages.ts'
@@ -19,7 +19,14 @@ export function useViolation(pattern: Pattern): ShownViolation | undefined {
   const repaired = useAtPlayhead(
     (frame) => run !== null && topology !== null && isRepaired(run, pattern, topology, frame),
   )
-  return says ? { says, isRepaired: repaired } : undefined
+  const outageOver = useAtPlayhead(
+    (frame) =>
+      Boolean(says) &&
+      run !== null &&
+      topology !== null &&
+      isOutageOver(run, pattern, topology, frame, statusHistory()?.changes ?? []),
+  )
+  return says ? { says, isRepaired: repaired, isOutageOver: outageOver } : undefined
 }
 
 /** Counts the claims that are violated and names the first, or returns undefined if there is none. A clip gives no time. */

@@ -1,5 +1,5 @@
 // Tells screen readers each change of level, and the first sentence after an action. The card changes too often for that.
-import { cardLevel, type ShownViolation } from '../../display/status/shownLevel.ts'
+import { cardLevel, cardSentence, type ShownViolation } from '../../display/status/shownLevel.ts'
 import { useShownStatus } from '../../display/status/statusStore.ts'
 import { statusTexts } from '../../display/status/texts.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
@@ -11,7 +11,7 @@ export function StatusAnnouncer({ violation }: { readonly violation: ShownViolat
   const name = level ? `${level.name}. ` : ''
   return (
     <p className="visually-hidden" aria-live="polite">
-      {status && statusTexts[language].announce(name + status.says[language])}
+      {status && statusTexts[language].announce(name + cardSentence(status, violation, language))}
     </p>
   )
 }
