@@ -20,6 +20,7 @@ import state1_9_0 from './browserState/1.9.0.json' with { type: 'json' }
 import state1_10_0 from './browserState/1.10.0.json' with { type: 'json' }
 import state2_0_0 from './browserState/2.0.0.json' with { type: 'json' }
 import state2_1_0 from './browserState/2.1.0.json' with { type: 'json' }
+import state2_2_0 from './browserState/2.2.0.json' with { type: 'json' }
 import state5a7d3795 from './browserState/5a7d3795.json' with { type: 'json' }
 import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
@@ -41,6 +42,7 @@ async function openTab(state: { localStorage: Entries; sessionStorage: Entries }
     session,
     ...(await import('../../src/app/design/saved/designStore.ts')),
     ...(await import('../../src/app/learn/course/followedPart.ts')),
+    ...(await import('../../src/app/learn/course/planProgress.ts')),
     ...(await import('../../src/app/learn/lesson/readingPlaces.ts')),
     ...(await import('../../src/app/learn/progress/progressStore.ts')),
     ...(await import('../../src/app/shell/palette/recentCommands.ts')),
@@ -66,6 +68,7 @@ test.each([
   ['1.10.0', state1_10_0, 1],
   ['2.0.0', state2_0_0, 1],
   ['2.1.0', state2_1_0, 1],
+  ['2.2.0', state2_2_0, 1],
 ])('the last session of %s keeps its branches', async (_, state, branchCount) => {
   const session = await parseSession(state.localStorage['faultline.last'], loadPattern)
   expect(session).toMatchObject({ ignored: [], history: { tree: { branches: { length: branchCount } } } })
@@ -277,6 +280,17 @@ test('of the runs of 1.10.0, only that design gets the notice of another engine'
   ])
 })
 
+test('the plan of 2.2.0 keeps its slides, its lessons and its step, and the learner’s place in it', async () => {
+  const tab = await openTab(state2_2_0)
+  const { planId, index } = tab.useFollowedPart.getState()
+  const { parts = [] } = tab.findPlan(planId) ?? {}
+  const { progress } = tab.useProgress.getState()
+  expect(parts.map(({ kind }) => kind)).toEqual(['slide', 'story', 'lesson', 'lesson', 'run', 'slide'])
+  expect(parts[0]).toMatchObject({ notes: { en: 'Ask for an example.' } })
+  expect(parts.filter((part) => part.kind !== 'slide' && tab.isPartDone(part, progress))).toEqual([parts[index]])
+  expect(parts[tab.indexToContinue(parts, progress)]).toMatchObject({ id: 'half-done', step: 'stuck' })
+})
+
 test('the draft that was reset in 2.0.0 can still be restored', async () => {
   expect((await openTab(state2_0_0)).readDraft('token-bucket')).toMatchObject({
     text: expect.stringMatching(/^export default/),
@@ -313,6 +327,7 @@ const historyEntries = [
   state1_10_0,
   state2_0_0,
   state2_1_0,
+  state2_2_0,
 ]
   .flatMap(({ sessionStorage }) => Object.entries<string>(sessionStorage))
   .filter(([key]) => key.startsWith('faultline.entry.'))

@@ -1,10 +1,11 @@
-// The plans, plan links, saved markings and progress files of releases b1056470, 1.1.0 and 1.8.0 to 2.1.0 must keep opening.
+// The plans, plan links, saved markings and progress files of releases b1056470, 1.1.0 and 1.8.0 to 2.2.0 must keep opening.
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { BUILT_INS } from '../../src/app/learn/course/builtIns.ts'
 import { isPartDone, partKey } from '../../src/app/learn/course/planProgress.ts'
+import { loadBrief } from '../../src/app/teach/projector/brief.ts'
 import { createGraderPool } from '../../src/cli/threads/graders.ts'
 import { applyConversions, findConversions } from '../../src/marking/formerHashes.ts'
 import { readMarkingFile } from '../../src/marking/markingFile.ts'
@@ -18,6 +19,7 @@ import { readRunFile } from '../../src/runs/files/readRunFile.ts'
 import { isLinked } from '../../src/runs/plans/plan.ts'
 import { parsePlanFile } from '../../src/runs/plans/planFile.ts'
 import { readPlanLink } from '../../src/runs/plans/planLink.ts'
+import { readPlanFile } from '../../src/runs/plans/readPlan.ts'
 import { parseProgressFile } from '../../src/runs/progress/progressFile.ts'
 
 const read = (name: string) => readFileSync(join(import.meta.dirname, 'files', name))
@@ -42,6 +44,23 @@ test('a plan file of format 2 keeps its objectives, its checked task and its pra
       ],
     },
   })
+})
+
+test.each([
+  ['file', () => readPlanFile(read('plan-3.json').toString())],
+  ['link', () => readPlanLink(read('plan-link-3.txt').toString(), BUILT_INS)],
+])('the %s of a plan of format 3 keeps its slides, its lessons, its step and its situation', async (_, open) => {
+  const result = await open()
+  const parts = 'plan' in result ? result.plan.parts : []
+  expect(parts).toMatchObject([
+    { kind: 'slide', points: { fr: 'A saga is a series of <local> transactions.\nChacune a sa **compensation**.' } },
+    { kind: 'story', id: 'half-done', step: 'stuck' },
+    { kind: 'lesson', id: 'choosing-messaging', minutes: 15 },
+    { kind: 'lesson', id: 'retry', section: 'in-short' },
+    { kind: 'run', title: { en: 'Records deleted before they are read' } },
+    { kind: 'slide', title: { en: 'Questions?' } },
+  ])
+  expect(await loadBrief(parts[4] ?? expect.unreachable(), 'en')).toHaveProperty('explanation')
 })
 
 test('a short plan link leads to the same parts, with the teacher’s own texts', async () => {
