@@ -61,10 +61,10 @@ export function areToldApart(a: Identity, b: Identity): boolean {
 /** Whether a row that was not joined to a person may be theirs after all, with a typing mistake or a second address. */
 export function isLookalike(person: Person, b: Identity): boolean {
   return person.some((a) => {
-    // The teacher who chose both a shared number and the name has told two names apart. Another pair of rows may have been
-    // the reason for that choice, so a misspelling or a nickname is still compared.
-    const settled = a.chosen && b.chosen && !areRelated(a.words, b.words) ? a.chosen.values : []
-    const hasOneAddress = a.name !== '' && b.name !== '' && sharesIdentifier(a, b, isAddress)
+    // The teacher who chose both a shared number and the name, or the numbers beside a shared address, has told two names
+    // apart. Another pair of rows may have been the reason for that choice, so a misspelling or a nickname is still compared.
+    const settled = a.chosen && b.chosen && !areRelated(a.words, b.words) ? a.chosen.values : undefined
+    const hasOneAddress = !settled && a.name !== '' && b.name !== '' && sharesIdentifier(a, b, isAddress)
     const differ = hasOneAddress ? identifiersDiffer(a, b, isAddress) : identifiersDiffer(a, b)
     if (!differ && areJoined(a, b, settled)) return true
     if (sharesIdentifier(a, b, () => true) && haveOneName(a, b)) return true

@@ -150,6 +150,13 @@ test('a number under two names says what to do, and choosing the name too gives 
   expect(await listTotals(file, '--id B --id A')).toEqual(['Ann Reed = 1', 'Bob Hale = 0', 'Cy = 0', 'Di = 0'])
 })
 
+test('two students who give a tutor’s address are compared, until the teacher chooses their numbers', async () => {
+  const rows = ['Ann Reed;t@x.test;2101;solved', 'Bob Hale;t@x.test;2102;failed']
+  const file = table('Name;Tutor email;Student number;Link', ...rows)
+  expect(await listTotals(file)).toEqual(['Ann Reed = ', 'Bob Hale = '])
+  expect(await listTotals(file, '--id C')).toEqual(['Ann Reed = 1', 'Bob Hale = 0'])
+})
+
 test.each([
   ['a nickname with the same address', 'Name', ['Dan;d@x.test;;solved', 'Daniel Smith;d@x.test;;failed']],
   ['a mistyped number with the same address', 'C', ['Dan;d@x.test;101;solved', 'Dan;d@x.test;110;failed']],
