@@ -12,5 +12,8 @@ test('the zip has the pages of shared links, but not their pictures', async () =
   for (const path of ['index.html', 'built-from.txt', 'share/en/lab/retry.html', 'share/en/lab/retry.png'])
     writeFileSync(join(folder, path), path)
 
-  expect(Object.keys(readArchive(await zipSite(folder))).sort()).toEqual(['index.html', 'share/en/lab/retry.html'])
+  expect(Object.keys(await readArchive(await zipSite(folder))).sort()).toEqual([
+    'index.html',
+    'share/en/lab/retry.html',
+  ])
 })

@@ -15,7 +15,7 @@ const VERIFY = ['verify', '--challenge', 'leader-election/two-leaders', '--exerc
 const REPORT_USAGE =
   "data:text/javascript,import{writeSync}from'node:fs';process.on('exit',()=>writeSync(3,JSON.stringify(process.resourceUsage())))"
 
-type Input = readonly [name: string, command: readonly string[], build: () => Uint8Array | string]
+type Input = readonly [name: string, command: readonly string[], build: () => Promise<Uint8Array> | string]
 
 const repeat = (count: number, line: (index: number) => string) =>
   Array.from({ length: count }, (_, index) => line(index)).join('')
@@ -25,16 +25,16 @@ function buildTable(students: number): string {
 }
 
 /** Each student attaches a ZIP archive of 1 MB, with a program and a PDF. */
-function buildSubmissions(students: number): Uint8Array {
+async function buildSubmissions(students: number): Promise<Uint8Array> {
   const program = readFileSync('tests/exercises/answers/token-bucket/solution.js')
-  const work = buildArchive({ 'token-bucket.js': program, 'report.pdf': randomBytes(1_000_000) })
+  const work = await buildArchive({ 'token-bucket.js': program, 'report.pdf': randomBytes(1_000_000) })
   const files = Array.from({ length: students }, (_, n) => [`Student_${n}_assignsubmission_file/work.zip`, work])
   return buildArchive(Object.fromEntries(files), 'store')
 }
 
-function buildStyledWorkbook(): Uint8Array {
-  const files = readArchive(
-    buildWorkbook({ Answers: [['Name', 'Link'], ...['Ada', 'Bob', 'Cy'].map((name) => [name, LINK])] }),
+async function buildStyledWorkbook(): Promise<Uint8Array> {
+  const files = await readArchive(
+    await buildWorkbook({ Answers: [['Name', 'Link'], ...['Ada', 'Bob', 'Cy'].map((name) => [name, LINK])] }),
   )
   const path = 'xl/worksheets/sheet0.xml'
   const rows = repeat(1_048_572, (index) => {
@@ -76,10 +76,11 @@ export async function measure({ against }: Options): Promise<BenchResult[]> {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-inputs-'))
   const path = join(folder, 'input')
   const checkouts = against ? ['.', against] : ['.']
-  const table = INPUTS.flatMap(([input, command, build]) => {
-    writeFileSync(path, build())
+  const rows = await Array.fromAsync(INPUTS, async ([input, command, build]) => {
+    writeFileSync(path, await build())
     return checkouts.map((checkout) => ({ input, checkout, ...runCapped(checkout, [...command, path]) }))
   })
+  const table = rows.flat()
   rmSync(folder, { recursive: true })
   const ratios = table.flatMap(({ input, checkout, cpuSeconds, peakMb }) => {
     const small = table.find((row) => row.input === input.replace('800', '80') && row.checkout === checkout)

@@ -75,7 +75,7 @@ function inFolder(folder: string, files: Record<string, string>): [string, strin
   return Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text])
 }
 
-function folder({ rows }: Class): Uint8Array {
+function folder({ rows }: Class): Promise<Uint8Array> {
   const files = rows.flatMap((row) => {
     const { typed, attached } = splitWork(row)
     return inFolder(`class/${row.name}`, { 'answers.txt': `${plainText(typed, row)}\n`, ...attached })
@@ -90,7 +90,7 @@ function htmlOf(entry: Entry): string {
   return entry.hiding?.way === 'behind words' ? `<a href="${escapeHtml(entry.answer?.link ?? '')}">${text}</a>` : text
 }
 
-function moodle({ rows }: Class): Files {
+async function moodle({ rows }: Class): Promise<Files> {
   const students = rows.map((row) => {
     const { typed, attached } = splitWork(row)
     const paragraphs = [...typed.map(htmlOf), row.remark].filter(Boolean).map((html) => `<p>${html}</p>`)
@@ -106,21 +106,24 @@ function moodle({ rows }: Class): Files {
   })
   const headings = 'Identifier,Full name,Email address,Status,Grade,Maximum Grade,Online text,Last modified (grade)'
   return {
-    'submissions.zip': buildArchive(Object.fromEntries(students.flatMap(({ files }) => files))),
+    'submissions.zip': await buildArchive(Object.fromEntries(students.flatMap(({ files }) => files))),
     'worksheet.csv': csvFormatRows([headings.split(','), ...students.map(({ cells }) => cells)]),
   }
 }
 
 export const FORMATS = {
   'a form’s table': (drawn) => ({ 'answers.csv': csvFormatRows(formTable(drawn, textOf)) }),
-  'a form’s workbook': (drawn) => ({ 'answers.xlsx': buildWorkbook({ Answers: formTable(drawn, workbookCell) }) }),
+  'a form’s workbook': async (drawn) => ({
+    'answers.xlsx': await buildWorkbook({ Answers: formTable(drawn, workbookCell) }),
+  }),
   'a list': (drawn) => ({ 'answers.txt': list(drawn) }),
-  'a folder': (drawn) => ({ 'class.zip': folder(drawn) }),
+  'a folder': async (drawn) => ({ 'class.zip': await folder(drawn) }),
   'Moodle’s two downloads': moodle,
-} satisfies Record<string, (drawn: Class) => Files>
+} satisfies Record<string, (drawn: Class) => Files | Promise<Files>>
 
 export type Format = keyof typeof FORMATS
 
-export function toSource(drawn: Class, format: Format): Promise<ClassSource> {
-  return toClassSource(Object.entries(FORMATS[format](drawn)).map(([name, content]) => toInputFile(name, content)))
+export async function toSource(drawn: Class, format: Format): Promise<ClassSource> {
+  const files = await FORMATS[format](drawn)
+  return toClassSource(Object.entries(files).map(([name, content]) => toInputFile(name, content)))
 }

@@ -280,7 +280,7 @@ test.each([
     table('Identifier;Full name;Grade;Online text;Last modified (grade)', 'Participant 1;Ann Reed;;solved;-'),
     /another class/,
   ],
-  ['Moodle’s archive', buildArchive({ 'Ann Reed_1_assignsubmission_file/link.txt': SOLVED }), /another class/],
+  ['Moodle’s archive', await buildArchive({ 'Ann Reed_1_assignsubmission_file/link.txt': SOLVED }), /another class/],
   ['a damaged table', `${form(ANN)}\n"Bob`, /never closed/],
 ])('an update with %s is refused', async (_, file, reason) => {
   await expect(update(await open(form(ANN)), file)).rejects.toThrow(reason)
@@ -289,7 +289,7 @@ test.each([
 test('a list becomes a table, which keeps the name as its identifier, and then a folder', async () => {
   const list = await enter(await open(`Ann ${SOLVED}\nBob ${LINKS.failed}`, { ids: ['name'] }), '1', '2')
   const { work } = await update(list, table('Name;Link', 'Bob;failed', 'Ann;solved'))
-  const folder = await update(work, buildArchive({ 'Ann/link.txt': SOLVED, 'Bob/link.txt': SOLVED }))
+  const folder = await update(work, await buildArchive({ 'Ann/link.txt': SOLVED, 'Bob/link.txt': SOLVED }))
   expect([work.choice, folder.choice]).toEqual([{ ids: ['A'] }, {}])
   expect([await print(work), await print(folder.work)]).toEqual(['2 1', '1 2!'])
 })
@@ -302,13 +302,13 @@ test('the entries of every sheet follow their rows, and a sheet that is gone is 
     ['Ann;solved', 'Bob;failed'],
     ['Cy;solved', 'Di;failed'],
   ]
-  const first = await enter(await open(workbook({ Monday: monday, Friday: friday }), { sheet: 'Friday' }), '3')
+  const first = await enter(await open(await workbook({ Monday: monday, Friday: friday }), { sheet: 'Friday' }), '3')
   const work = await enter(choose(first, { sheet: 'Monday' }), '1', '2')
-  const sorted = await update(work, workbook({ Friday: friday.toReversed(), Monday: monday.toReversed() }))
+  const sorted = await update(work, await workbook({ Friday: friday.toReversed(), Monday: monday.toReversed() }))
   expect([await print(sorted.work), await print(choose(sorted.work, { sheet: 'Friday' }))]).toEqual(['2 1', '- 3'])
   expect(sorted.isAsked).toBe(false)
 
-  const renamed = await update(work, workbook({ Late: ['Eve;solved'], Lundi: monday }))
+  const renamed = await update(work, await workbook({ Late: ['Eve;solved'], Lundi: monday }))
   expect(renamed).toMatchObject({ choice: { sheet: 'Lundi' }, removed: ['Cy*'], newSheets: ['Late'] })
   expect(await print(renamed.work)).toBe('1 2')
 })

@@ -99,15 +99,17 @@ test('`npx faultline` serves the page', async () => {
   }
 })
 
-test('`npx faultline --zip` writes the same site as the build, of which the package holds no archive', () => {
+test('`npx faultline --zip` writes the same site as the build, of which the package holds no archive', async () => {
   // A checksum of each file, because comparing megabytes would be slow.
-  const unzip = (path: string) =>
-    Object.fromEntries(Object.entries(readArchive(readFileSync(path))).map(([name, bytes]) => [name, crc32(bytes)]))
+  const unzip = async (path: string) =>
+    Object.fromEntries(
+      Object.entries(await readArchive(readFileSync(path))).map(([name, bytes]) => [name, crc32(bytes)]),
+    )
   const { status, err } = run('npx', ['faultline', '--zip', 'site.zip'])
   expect([status, err]).toEqual([0, expect.stringMatching(/^The web app is in “site\.zip” \(\d+ MB\)/)])
-  const files = unzip(join(folder, 'site.zip'))
+  const files = await unzip(join(folder, 'site.zip'))
   expect(files['index.html']).toBe(crc32(readFileSync(join(packageFolder, 'dist/index.html'))))
-  expect(files).toEqual(unzip(join(root, 'faultline-site.zip')))
+  expect(files).toEqual(await unzip(join(root, 'faultline-site.zip')))
   expect(readdirSync(join(packageFolder, 'dist')).filter((name) => name.endsWith('.zip'))).toEqual([])
 })
 

@@ -1,14 +1,21 @@
-// Builds and reads ZIP archives for tests. It uses Node's own code, so that the product's library is checked against another.
-import { createZipArchiveSync, ZipEntry } from 'node:zlib'
+// Builds and reads ZIP archives for tests. Node's own functions for that are experimental, and need Node 26.8.
+import { Uint8ArrayReader, Uint8ArrayWriter, ZipReader, ZipWriter } from '@zip.js/zip.js/lib/zip-core-custom.js'
 
 type Files = Readonly<Record<string, string | Uint8Array>>
 
-export function buildArchive(files: Files, method: 'deflate' | 'store' = 'deflate'): Uint8Array {
-  const entries = Object.entries(files).map(([path, data]) => ZipEntry.createSync(path, Buffer.from(data), { method }))
-  return Buffer.concat([...createZipArchiveSync(entries)])
+export async function buildArchive(files: Files, method: 'deflate' | 'store' = 'deflate'): Promise<Uint8Array> {
+  // Without the optional records, a file's data directly follows its name, where the tests that damage it look.
+  const options = { useWebWorkers: false, extendedTimestamp: false, dataDescriptor: false }
+  const writer = new ZipWriter(new Uint8ArrayWriter(), method === 'store' ? { ...options, level: 0 } : options)
+  for (const [path, data] of Object.entries(files)) await writer.add(path, new Uint8ArrayReader(Buffer.from(data)))
+  return writer.close()
 }
 
 /** Returns the content of each file, by its path. */
-export function readArchive(archive: Uint8Array): Record<string, Buffer> {
-  return Object.fromEntries(ZipEntry.read(archive).map((entry) => [entry.name, entry.contentSync()]))
+export async function readArchive(archive: Uint8Array): Promise<Record<string, Buffer>> {
+  const reader = new ZipReader(new Uint8ArrayReader(archive), { useWebWorkers: false, checkSignature: true })
+  const files: Record<string, Buffer> = {}
+  for (const entry of await reader.getEntries())
+    if (!entry.directory) files[entry.filename] = Buffer.from(await entry.arrayBuffer())
+  return files
 }

@@ -13,7 +13,7 @@ const MAIN = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main'
 const RELATIONSHIPS = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships'
 const NAMESPACES = `xmlns="${MAIN}" xmlns:r="${RELATIONSHIPS}"`
 
-export function buildWorkbook(sheets: Readonly<Record<string, readonly (readonly Cell[])[]>>): Uint8Array {
+export function buildWorkbook(sheets: Readonly<Record<string, readonly (readonly Cell[])[]>>): Promise<Uint8Array> {
   const strings: string[] = []
   const formats: string[] = []
   const files: Record<string, string> = {}

@@ -64,7 +64,7 @@ const WORKSHEET = csvFormatRows([
 
 const inFolder = (files: Readonly<Record<string, string>>) =>
   Object.fromEntries(Object.entries(files).map(([path, text]) => [`class/${path}`, text]))
-const INPUTS = { 'class.zip': buildArchive(FILES), 'sheet.csv': WORKSHEET, ...inFolder(FILES) }
+const INPUTS = { 'class.zip': await buildArchive(FILES), 'sheet.csv': WORKSHEET, ...inFolder(FILES) }
 
 const parse = (csv = '') => csvParse(csv.slice(1))
 const column = (csv: string | undefined, heading: string) => parse(csv).map((row) => row[heading])
@@ -125,7 +125,7 @@ describe('verify', () => {
     [`sheet.csv ${ASSIGNMENT} --moodle up.csv --feedback up.csv`, '“--feedback” needs an output file of its own'],
     [`class.zip sheet.csv ${ASSIGNMENT} --moodle sheet.csv`, '“--moodle” needs an output file of its own'],
   ])('refuses “%s”', async (options, message) => {
-    const other = buildArchive(onlineText('Ada King_77', 'Hello'))
+    const other = await buildArchive(onlineText('Ada King_77', 'Hello'))
     const result = await runCommand(`verify ${options}`, {
       ...INPUTS,
       'other.zip': other,
@@ -135,7 +135,7 @@ describe('verify', () => {
   })
 })
 
-describe('attached programs', () => {
+describe('attached programs', async () => {
   const solution = readAnswer('token-bucket')
   const throwing = 'export default { start() { throw new Error("<b>f(n)\\u001b[2J\\u0000\\u202e") } }'
   const files = {
@@ -149,7 +149,7 @@ describe('attached programs', () => {
     ...onlineText('Eve Hart_5', `My code:</p><pre>${escapeHtml(solution)}</pre><p>`),
     'Fay Lund_6_assignsubmission_file/answer.txt': `Here it is.\n${solution}`,
   }
-  const inputs = { 'class.zip': buildArchive(files), ...inFolder(files) }
+  const inputs = { 'class.zip': await buildArchive(files), ...inFolder(files) }
 
   test.each(['class.zip', 'class'])(
     'grade gives each student in %s one mark, or none if it is doubtful',
@@ -206,7 +206,7 @@ describe('work that may be elsewhere', () => {
     ['a solution and a PDF', { ...write(TWO_LEADERS), ...attach('report.pdf', '%PDF') }, [1, null]],
     ['a failed attempt and its explanation', write(`${failedAttempt} I crashed n1.`), [0, 0]],
   ])('in the archive, %s', async (_, files, marks) => {
-    expect(await marksOf(buildArchive(files), '--missing-as-zero')).toEqual(marks)
+    expect(await marksOf(await buildArchive(files), '--missing-as-zero')).toEqual(marks)
   })
 
   test.each([
@@ -231,7 +231,7 @@ describe('work that may be elsewhere', () => {
 
   test('each program is named, and one that does not load gives its error once', async () => {
     const files = { ...attach('new.js', solution), ...attach('old.js', 'export default {') }
-    const { out } = await runCommand('verify in --exercise token-bucket', { in: buildArchive(files) })
+    const { out } = await runCommand('verify in --exercise token-bucket', { in: await buildArchive(files) })
     expect(out).toMatch(/solved +new\.js · rate-limiter\/token-bucket\n/)
     expect(out).toMatch(/not solved +old\.js · Mark: 0%\. The program does not start\./)
     expect(out).not.toMatch(/Not met|Requirements met/)

@@ -277,7 +277,7 @@ test.each([
   ['a table', NAMES_ONLY, 'Email', /“Email”.*“--id”/],
   [
     'a folder',
-    buildArchive({ 'Ann/link.txt': START, 'Bob/link.txt': START }),
+    await buildArchive({ 'Ann/link.txt': START, 'Bob/link.txt': START }),
     'name',
     'already tell their students apart',
   ],

@@ -98,7 +98,7 @@ test('a submission that Moodle’s archive lacks is doubtful, unlike a student w
     ['Participant 2', 'Bob Roy', 'Submitted for grading', '', '20.00', '-'],
     ['Participant 3', 'Cy Orr', 'No submission', '', '20.00', '-'],
   ])
-  const zip = buildArchive({ 'Ann Lee_1_assignsubmission_file/answer.txt': SOLUTION })
+  const zip = await buildArchive({ 'Ann Lee_1_assignsubmission_file/answer.txt': SOLUTION })
   const command = `verify zip sheet --challenge ${ITEM} --missing-as-zero --marks m --moodle up`
   const { written } = await runCommand(command, { zip, sheet })
   expect(written.m).toContain('\r\nAnn Lee,1\r\nBob Roy,\r\nCy Orr,0\r\n')
@@ -110,7 +110,7 @@ test('if several sheets hold attempts, it names them and marks nothing', async (
     ['Name', 'Link'],
     [name, SOLUTION],
   ]
-  const files = { in: buildWorkbook({ Monday: sheet('Ann'), Late: sheet('Bob') }) }
+  const files = { in: await buildWorkbook({ Monday: sheet('Ann'), Late: sheet('Bob') }) }
   const command = `verify in --challenge ${ITEM} --marks m`
   const { code, err, written } = await runCommand(command, files)
   expect({ code, written }).toEqual({ code: 2, written: {} })

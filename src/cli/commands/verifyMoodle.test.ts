@@ -53,7 +53,7 @@ test.each([
     french,
     Buffer.from(dsvFormat(';').formatRows([['Devoir 1'], [], ...french]), 'latin1'),
   ],
-  ['saved as a workbook', english, buildWorkbook({ Grades: english })],
+  ['saved as a workbook', english, await buildWorkbook({ Grades: english })],
 ])('fills in the grades of a worksheet %s, and drops its feedback', async (_, original, file) => {
   const { rows, err } = await fill(file)
   expect(rows).toEqual(

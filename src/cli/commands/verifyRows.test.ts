@@ -200,7 +200,7 @@ test('two of Moodle’s participants are two students, even with one name and on
 })
 
 test('two folders with one name are two students, but two rows of a quiz’s export are compared', async () => {
-  const archive = buildArchive({
+  const archive = await buildArchive({
     'Ann Reed_1_assignsubmission_file/link.txt': FIRST,
     'Ann Reed_2_assignsubmission_file/link.txt': FAILED,
   })

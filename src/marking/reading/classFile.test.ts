@@ -24,7 +24,7 @@ describe('a workbook', () => {
   ])('gives the link in a cell that holds %s', async (_, cell) => {
     const email = { text: 'ada@example.edu', hyperlink: 'mailto:ada@example.edu' }
     const rows = [[], ['', 'Name', 'Email', 'Link'], [], ['', 'Ada King', email, cell], ['', 'Bob Kahn']]
-    expect((await read(buildWorkbook({ 'Q&A': rows }))).submissions).toMatchObject([
+    expect((await read(await buildWorkbook({ 'Q&A': rows }))).submissions).toMatchObject([
       { row: 4, name: 'Ada King', id: 'ada@example.edu', links: findLinks(LINK) },
       { row: 5, name: 'Bob Kahn', links: [] },
     ])
@@ -32,7 +32,7 @@ describe('a workbook', () => {
 
   test('keeps every digit of a numeric identifier', async () => {
     const rows = ['20261005', '2.0261006E7', '20261007.0', '92026100512345679'].map((number) => [{ number }, LINK])
-    const { submissions } = await read(buildWorkbook({ Answers: [['Student number', 'Link'], ...rows] }))
+    const { submissions } = await read(await buildWorkbook({ Answers: [['Student number', 'Link'], ...rows] }))
     expect(submissions.map(({ id }) => id)).toEqual(['20261005', '20261006', '20261007', '92026100512345679'])
   })
 
@@ -44,7 +44,7 @@ describe('a workbook', () => {
     ['dd/mm/yyyy\\ hh:mm', '46391.5', '2027-01-04 12:00:00'],
   ])('shows an identifier with the format %s as the spreadsheet does', async (format, number, id) => {
     const { submissions } = await read(
-      buildWorkbook({
+      await buildWorkbook({
         Answers: [
           ['Student number', 'Link'],
           [{ number, format }, LINK],
@@ -55,8 +55,8 @@ describe('a workbook', () => {
   })
 
   test('with a stray value in its last cell is read, with a warning', async () => {
-    const files = readArchive(
-      buildWorkbook({
+    const files = await readArchive(
+      await buildWorkbook({
         Answers: [
           ['Name', 'Link'],
           ['Ada King', LINK],
@@ -66,14 +66,14 @@ describe('a workbook', () => {
     const path = 'xl/worksheets/sheet0.xml'
     const stray = '<row r="1048576"><c r="XFD1048576"><v>7</v></c></row></sheetData>'
     const sheet = String(files[path]).replace('</sheetData>', stray)
-    expect(await read(buildArchive({ ...files, [path]: sheet }))).toMatchObject({
+    expect(await read(await buildArchive({ ...files, [path]: sheet }))).toMatchObject({
       submissions: [{ name: 'Ada King', links: findLinks(LINK) }],
       warnings: [{ en: expect.stringContaining('XFD1048576') }],
     })
   })
 
   test('may have prefixes, cells without an address, and texts in several pieces', async () => {
-    const files = readArchive(buildWorkbook({ Answers: [] }))
+    const files = await readArchive(await buildWorkbook({ Answers: [] }))
     const cell = (...pieces: string[]) =>
       `<x:c t="inlineStr"><x:is>${pieces.map((piece) => `<x:r><x:t>${piece}</x:t></x:r>`).join('')}<x:rPh><x:t>a</x:t></x:rPh></x:is></x:c>`
     const rows = [
@@ -81,14 +81,14 @@ describe('a workbook', () => {
       `${cell('Ada ', 'King')}<x:c/>${cell(`<![CDATA[${LINK}]]>`, ' a_x000D_&lt;b')}`,
     ]
     const sheet = `<x:worksheet><x:sheetData><x:row>${rows.join('</x:row><x:row>')}</x:row></x:sheetData></x:worksheet>`
-    expect(await read(buildArchive({ ...files, 'xl/worksheets/sheet0.xml': sheet }))).toMatchObject({
+    expect(await read(await buildArchive({ ...files, 'xl/worksheets/sheet0.xml': sheet }))).toMatchObject({
       columns: { links: [{ letter: 'C' }] },
       submissions: [{ row: 2, name: 'Ada King', links: findLinks(LINK), explanation: 'a\n<b' }],
     })
   })
 
   test('that unpacks to too much is refused, with the limit', async () => {
-    const workbook = Buffer.from(buildWorkbook({ Answers: [[LINK]] }))
+    const workbook = Buffer.from(await buildWorkbook({ Answers: [[LINK]] }))
     workbook.writeUInt32LE(300_000_001, workbook.indexOf('PK\x01\x02') + 24)
     await expect(read(workbook)).rejects.toThrow('“answers” exceeds the limit of 300 MB')
   })
@@ -96,7 +96,7 @@ describe('a workbook', () => {
   const group = (...names: string[]) => [['Name', 'Link'], ...names.map((name) => [name, LINK])]
 
   test('in which several sheets hold attempts is not read until one is chosen', async () => {
-    const bytes = buildWorkbook({
+    const bytes = await buildWorkbook({
       Notes: [['Due on Monday']],
       Empty: [],
       'Group A': group('Ada'),
@@ -114,7 +114,7 @@ describe('a workbook', () => {
 
   test('is read from its only sheet with attempts, however many links of the assignment another has', async () => {
     const assignment = ['leader-election?challenge=two-leaders', 'rate-limiter?exercise=token-bucket']
-    const bytes = buildWorkbook({
+    const bytes = await buildWorkbook({
       Assignment: assignment.map((link) => ['To do', `https://example.edu/#/${link}&end`]),
       Answers: group('Ada'),
     })
@@ -127,7 +127,7 @@ describe('a workbook', () => {
 
   test('is read below row 10,000, as long as no more rows than that are filled', async () => {
     const rows = [...group('Ada'), ...Array.from({ length: 10_000 }, () => []), ['Bob', LINK]]
-    expect(await read(buildWorkbook({ Answers: rows }))).toMatchObject({
+    expect(await read(await buildWorkbook({ Answers: rows }))).toMatchObject({
       submissions: [{ row: 2 }, { row: 10_003, name: 'Bob' }],
       warnings: [],
     })
@@ -138,11 +138,13 @@ describe('a workbook', () => {
       ['Name', 'Email', 'Link'],
       ['Ada King', { error: '#N/A' }, LINK],
     ]
-    expect((await read(buildWorkbook({ Answers: rows }))).submissions).toMatchObject([{ name: 'Ada King', id: '' }])
+    expect((await read(await buildWorkbook({ Answers: rows }))).submissions).toMatchObject([
+      { name: 'Ada King', id: '' },
+    ])
   })
 
   test('without headings is read row by row, with a warning', async () => {
-    expect(await read(buildWorkbook({ Answers: [['Ada King', LINK], ['Bob Kahn']] }))).toMatchObject({
+    expect(await read(await buildWorkbook({ Answers: [['Ada King', LINK], ['Bob Kahn']] }))).toMatchObject({
       submissions: [{ name: 'Ada King', links: findLinks(LINK) }, { name: 'Bob Kahn' }],
       warnings: [{ choice: 'name' }],
     })
@@ -153,14 +155,14 @@ test.each([
   ['an .xls workbook', Uint8Array.of(0xd0, 0xcf, 0x11, 0xe0, 0xa1, 0xb1, 0x1a, 0xe1), 'old Office format'],
   [
     'an .ods workbook',
-    buildArchive({ mimetype: 'application/vnd.oasis.opendocument.spreadsheet' }),
+    await buildArchive({ mimetype: 'application/vnd.oasis.opendocument.spreadsheet' }),
     '.xlsx rather than CSV',
   ],
-  ['half a workbook', buildWorkbook({ Answers: [[LINK]] }).slice(0, 300), 'damaged or incomplete'],
+  ['half a workbook', (await buildWorkbook({ Answers: [[LINK]] })).slice(0, 300), 'damaged or incomplete'],
   ['too many rows', `Name,Link\n${'Ada,\n'.repeat(10_000)}`, 'more than 10,000 rows'],
   ['too many lines', 'Ada\n'.repeat(10_001), 'more than 10,000 rows'],
-  ['too long a sheet', buildWorkbook({ Answers: Array(10_001).fill(['Ada']) }), 'more than 10,000 rows'],
-  ['an empty workbook', buildWorkbook({ Answers: [] }), 'no submissions'],
+  ['too long a sheet', await buildWorkbook({ Answers: Array(10_001).fill(['Ada']) }), 'more than 10,000 rows'],
+  ['an empty workbook', await buildWorkbook({ Answers: [] }), 'no submissions'],
 ])('refuses %s, and gives the cause', async (_, bytes, message) => {
   await expect(read(bytes)).rejects.toThrow(message)
 })

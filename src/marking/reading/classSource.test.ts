@@ -22,7 +22,7 @@ test.each([
   ['compressed again on Windows', 'Homework 1\\Zoé Lecœur_4_assignsubmission_file\\link.txt'],
 ])('finds the student in a download %s, and skips the clutter', async (_, path) => {
   const clutter = { [`__MACOSX/${path}`]: '\0', '.DS_Store': '\0', 'Homework 1/': '' }
-  expect(await read(buildArchive({ [path]: LINK, ...clutter }))).toMatchObject({
+  expect(await read(await buildArchive({ [path]: LINK, ...clutter }))).toMatchObject({
     submissions: [{ name: 'Zoé Lecœur', id: 'Participant 4', links: findLinks(LINK), doubts: [] }],
     warnings: { length: 1 },
   })
@@ -37,15 +37,15 @@ test.each([
   [`<img alt="a > b"><ul><li>${HTML_LINK}</ul>Done`, 'Done'],
   [`<style>p { color: red }</style><!-- #/saga --><td>${HTML_LINK}</td><td>Done</td>`, 'Done'],
 ])('reads the link and the explanation in the online text %s', async (html, explanation) => {
-  const { submissions } = await read(buildArchive({ [ONLINE_TEXT]: html }))
+  const { submissions } = await read(await buildArchive({ [ONLINE_TEXT]: html }))
   expect(submissions).toMatchObject([{ links: findLinks(LINK), explanation, doubts: [] }])
 })
 
 test('gathers a student’s online text, run file and own archive, and keeps namesakes apart', async () => {
   const run = JSON.stringify({ faultline: 1, pattern: 'saga', seed: 5 })
-  const zip = buildArchive({
+  const zip = await buildArchive({
     [ONLINE_TEXT]: HTML_LINK,
-    'Ada King_4_assignsubmission_file/work.zip': buildArchive({ 'src/run.json': run, 'node_modules/a/b.js': '' }),
+    'Ada King_4_assignsubmission_file/work.zip': await buildArchive({ 'src/run.json': run, 'node_modules/a/b.js': '' }),
     'Ada King_9_assignsubmission_file/link.txt': LINK,
   })
   const { submissions } = await read(zip)
@@ -56,31 +56,31 @@ test('gathers a student’s online text, run file and own archive, and keeps nam
 })
 
 test('reads a later download that lies beside the students’ folders', async () => {
-  const late = buildArchive({ 'Lou_5_assignsubmission_file/link.txt': LINK })
-  const { submissions } = await read(buildArchive({ [ONLINE_TEXT]: HTML_LINK, 'late.zip': late }))
+  const late = await buildArchive({ 'Lou_5_assignsubmission_file/link.txt': LINK })
+  const { submissions } = await read(await buildArchive({ [ONLINE_TEXT]: HTML_LINK, 'late.zip': late }))
   expect(submissions).toMatchObject([{ name: 'Ada King' }, { name: 'Lou', links: findLinks(LINK) }])
 })
 
 test('takes the names from the folders and files of any other archive, with a warning', async () => {
-  expect(await read(buildArchive({ 'class/Ada King/a.txt': LINK, 'class/Bob Kahn.txt': LINK }))).toMatchObject({
+  expect(await read(await buildArchive({ 'class/Ada King/a.txt': LINK, 'class/Bob Kahn.txt': LINK }))).toMatchObject({
     submissions: [{ name: 'Ada King' }, { name: 'Bob Kahn' }],
     warnings: [{ en: expect.stringContaining('Check the names') }],
   })
 })
 
-describe('limits', () => {
+describe('limits', async () => {
   test.each([
     ['too large', 'big.txt', new Uint8Array(6_000_000)],
-    ['an archive that unpacks to too much', 'work.zip', buildArchive({ 'a.txt': new Uint8Array(6_000_000) })],
+    ['an archive that unpacks to too much', 'work.zip', await buildArchive({ 'a.txt': new Uint8Array(6_000_000) })],
     [
       'an archive of too many files',
       'work.zip',
-      buildArchive(Object.fromEntries([...Array(201).keys()].map((n) => [`${n}.js`, '']))),
+      await buildArchive(Object.fromEntries([...Array(201).keys()].map((n) => [`${n}.js`, '']))),
     ],
     ['nested too deeply', 'a.html', Buffer.from('<div>'.repeat(900_000))],
-    ['a damaged archive', 'work.zip', buildArchive({ 'a.txt': LINK }).slice(0, 50)],
+    ['a damaged archive', 'work.zip', (await buildArchive({ 'a.txt': LINK })).slice(0, 50)],
   ])('an attachment that is %s is flagged, and the other students are read', async (_, name, bytes) => {
-    const zip = buildArchive({ [ONLINE_TEXT]: HTML_LINK, [`Bob Kahn_5_assignsubmission_file/${name}`]: bytes })
+    const zip = await buildArchive({ [ONLINE_TEXT]: HTML_LINK, [`Bob Kahn_5_assignsubmission_file/${name}`]: bytes })
     expect((await read(zip)).submissions).toMatchObject([
       { links: { length: 1 } },
       { doubts: [{ why: { en: expect.stringMatching(`“${name}.*” was not read`) } }] },
@@ -88,9 +88,9 @@ describe('limits', () => {
   })
 
   test('the PDF files in the students’ own archives do not count towards the limit of the class', async () => {
-    const work = buildArchive({ 'link.txt': LINK, 'report.pdf': new Uint8Array(8_000_000) }, 'store')
+    const work = await buildArchive({ 'link.txt': LINK, 'report.pdf': new Uint8Array(8_000_000) }, 'store')
     const files = [...Array(14).keys()].map((number) => [`Ada_${number}_assignsubmission_file/work.zip`, work])
-    const { submissions } = await read(buildArchive(Object.fromEntries(files), 'store'))
+    const { submissions } = await read(await buildArchive(Object.fromEntries(files), 'store'))
     expect(submissions.map(({ links }) => links.length)).toEqual(files.map(() => 1))
   })
 
@@ -99,7 +99,7 @@ describe('limits', () => {
       `Ada_1_assignsubmission_file/${number}.txt`,
       new Uint8Array(1_000_000),
     ])
-    const zip = buildArchive({ ...Object.fromEntries(large), 'Ada_1_assignsubmission_file/z.txt': LINK }, 'store')
+    const zip = await buildArchive({ ...Object.fromEntries(large), 'Ada_1_assignsubmission_file/z.txt': LINK }, 'store')
     const { folder } = await toClassSource([toInputFile('class.zip', zip)])
     expect(folder?.files.flatMap(({ bytes }) => bytes?.length ?? [])).toEqual([
       ...Array(4).fill(1_000_000),
@@ -113,7 +113,7 @@ describe('limits', () => {
     ['larger than it says', 'deflate', (zip: Buffer) => zip.indexOf('PK\x01\x02') + 24],
   ] as const)('a damaged file that is %s is reported, and the other students are read', async (_, method, findByte) => {
     const files = { 'Bob Kahn_5_assignsubmission_file/link.txt': LINK, [ONLINE_TEXT]: HTML_LINK }
-    const zip = Buffer.from(buildArchive(files, method))
+    const zip = Buffer.from(await buildArchive(files, method))
     const offset = findByte(zip)
     zip.writeUInt8(zip.readUInt8(offset) - 1, offset)
     expect((await read(zip)).submissions).toMatchObject([
@@ -141,12 +141,12 @@ describe('limits', () => {
   })
 
   test.each([
-    ['is cut short', buildArchive({ [ONLINE_TEXT]: LINK }).slice(0, -30), 'damaged or incomplete'],
-    ['is empty', buildArchive({}), 'no text or program'],
-    ['holds a table', buildArchive({ 'Responses.csv': `Name,Link\nAda,${LINK}` }), 'extract it first'],
+    ['is cut short', (await buildArchive({ [ONLINE_TEXT]: LINK })).slice(0, -30), 'damaged or incomplete'],
+    ['is empty', await buildArchive({}), 'no text or program'],
+    ['holds a table', await buildArchive({ 'Responses.csv': `Name,Link\nAda,${LINK}` }), 'extract it first'],
     [
       'is a Word document',
-      buildArchive({ '[Content_Types].xml': '', 'word/document.xml': LINK }),
+      await buildArchive({ '[Content_Types].xml': '', 'word/document.xml': LINK }),
       'not a list of links',
     ],
   ])('an archive that %s is refused with the cause', async (_, zip, message) => {
@@ -159,7 +159,7 @@ describe('with the grading worksheet', () => {
     ['Identifier,Full name,Group,Grade,Online text,Last modified (grade)', ...rows].join('\n')
 
   test('a group’s folder goes to its members, and not to the participant with the same number', async () => {
-    const zip = buildArchive({ 'Team B_1_assignsubmission_file/link.txt': LINK })
+    const zip = await buildArchive({ 'Team B_1_assignsubmission_file/link.txt': LINK })
     const rows = [
       'Participant 1,Ada King,Team A,,,-',
       'Participant 2,Bob Kahn,Team B,,,-',
@@ -170,7 +170,7 @@ describe('with the grading worksheet', () => {
   })
 
   test('anonymous submissions are matched by number', async () => {
-    const zip = buildArchive({ 'Participant_2_assignsubmission_file/link.txt': LINK })
+    const zip = await buildArchive({ 'Participant_2_assignsubmission_file/link.txt': LINK })
     const { submissions } = await read(
       zip,
       'Identifier,Grade,Last modified (grade)\nParticipant 1,,-\nParticipant 2,,-',
@@ -179,7 +179,7 @@ describe('with the grading worksheet', () => {
   })
 
   test('differences between the two downloads are reported', async () => {
-    const zip = buildArchive({ [ONLINE_TEXT]: HTML_LINK, 'Cy Young_6_assignsubmission_file/link.txt': LINK })
+    const zip = await buildArchive({ [ONLINE_TEXT]: HTML_LINK, 'Cy Young_6_assignsubmission_file/link.txt': LINK })
     const rows = [`Participant 4,Ada King,,,${LINK.replace('n1', 'n2')},-`, `Participant 5,Bob Kahn,,,${LINK},-`]
     expect(await read(zip, worksheet(...rows))).toMatchObject({
       submissions: [

@@ -30,7 +30,7 @@ const TYPES: typeof MIME_TYPES = { ...MIME_TYPES, '.js': 'application/x-javascri
 
 const test = base.extend<{ origin: string }>({
   origin: async ({ page, pageErrors }, use) => {
-    const files = readArchive(readFileSync(SITE_ZIP))
+    const files = await readArchive(readFileSync(SITE_ZIP))
     const server = createServer(({ url = '', headers }, response) => {
       if (url === '/course')
         return response

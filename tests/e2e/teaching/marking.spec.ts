@@ -76,7 +76,7 @@ test.describe('in French with the dark theme', () => {
   }) => {
     // Above 512 kB, the workbook reader would start a worker that the content security policy forbids.
     const filler = Array.from({ length: 30 }, () => ['Consignes '.repeat(2000)])
-    const workbook = buildWorkbook({
+    const workbook = await buildWorkbook({
       Consignes: filler,
       'Groupe A': [
         ['Nom', 'Lien'],

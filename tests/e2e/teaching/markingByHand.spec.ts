@@ -19,7 +19,7 @@ const FILES = {
   'Bob Kahn_12_assignsubmission_file/link.txt': `${CHALLENGE}&end`,
   'Cy Young_13_assignsubmission_file/link.txt': SOLUTION,
 }
-const ARCHIVE = { name: 'class.zip', mimeType: 'application/zip', buffer: Buffer.from(buildArchive(FILES)) }
+const ARCHIVE = { name: 'class.zip', mimeType: 'application/zip', buffer: Buffer.from(await buildArchive(FILES)) }
 const WORKSHEET = textFile(
   'Grades.csv',
   csvFormatRows([
@@ -56,7 +56,7 @@ test('from Moodle’s two downloads to its two uploads, a stray link costs nothi
     csvParse((await download(page, button)).slice(1)).map((row) => `${row['Full name']}: ${row.Grade}`)
   await page.goto('./#/marking')
   await choose(page, 'Choose a file', [
-    { ...ARCHIVE, buffer: Buffer.from(buildArchive(Object.fromEntries(files))) },
+    { ...ARCHIVE, buffer: Buffer.from(await buildArchive(Object.fromEntries(files))) },
     textFile('Grades.csv', sheet),
   ])
   await expect(page.getByRole('status').filter({ hasText: '4 rows marked' })).toBeVisible()
@@ -91,7 +91,7 @@ test('an answer that was not found is no zero until the teacher says so, and a s
 }) => {
   const failure = `${CHALLENGE}&do=crash+n1+at+1s&end`
   const headings = ['Name', 'Email', 'Link', 'Extra']
-  const workbook = buildWorkbook({
+  const workbook = await buildWorkbook({
     Monday: [
       headings,
       ['Ada King', 'ada@example.edu', SOLUTION, ''],
@@ -427,7 +427,10 @@ test('a newer worksheet needs a newer archive if a student has submitted since',
   await expect(bob).toContainText('Missing answer')
   await choose(page, 'Update from a file', [{ ...worksheet('lundi 4 janvier 2027, 09:30'), name: 'Again.csv' }])
   await expect(page.getByText('class.zip + Again.csv')).toBeVisible()
-  await choose(page, 'Update from a file', [{ ...ARCHIVE, buffer: Buffer.from(buildArchive(newerFiles)) }, friday])
+  await choose(page, 'Update from a file', [
+    { ...ARCHIVE, buffer: Buffer.from(await buildArchive(newerFiles)) },
+    friday,
+  ])
   await expect(bob).toContainText('20 / 20')
 })
 
