@@ -156,11 +156,49 @@ test('a student reads the slides in the plan, and continues with the other parts
   await expect(page.getByRole('heading', { name: 'In short' })).toBeInViewport()
   const next = page.getByRole('navigation', { name: 'Course plan' }).getByRole('link', { name: 'Next part' })
   await next.click()
+  await expect(page.getByRole('navigation', { name: 'Course plan' })).toContainText('Retention')
   await expect(page.getByRole('checkbox', { name: 'Done' })).toBeVisible()
   await next.click()
   await expect(dialog.getByText('Read chapter 4')).toBeInViewport()
   await page.keyboard.press('Escape')
   await expect(page.getByRole('button', { name: /^Week 3/ })).toContainText(/3 of 4/)
+})
+
+test('Shift P returns to a slide, after Escape and after a reload', async ({ page }) => {
+  const inPlan = page.getByRole('dialog').getByText('■ A pasted bullet')
+  await openPlan(page, [slide('Definitions', '■ A pasted bullet')])
+  await button(page, 'Project from this slide').click()
+  for (const leave of [() => page.keyboard.press('Escape'), () => page.reload()]) {
+    await expect(page.getByText('End of the course plan')).toBeVisible()
+    await leave()
+    await expect(inPlan).toHaveCSS('list-style-type', 'none')
+    await page.keyboard.press('Shift+P')
+  }
+  await expect(page.getByText('End of the course plan')).toBeVisible()
+})
+
+test('a student continues at the section that they left, and ticks it to go on', async ({ page }) => {
+  const dialog = page.getByRole('dialog')
+  const bar = page.getByRole('navigation', { name: 'Course plan' })
+  const section = (id: string, title: string): PlanPart => ({
+    kind: 'lesson',
+    id: 'partitioned-log',
+    section: id,
+    ...named(title),
+  })
+  await openPlan(page, [
+    section('the-problem', 'The problem'),
+    section('replication-and-acknowledgements', 'Replication'),
+    { ...COMPARISON, ...named('Queue, pub-sub or log?') },
+  ])
+  await expect(dialog.getByRole('link', { name: 'Queue, pub-sub or log? Lesson 5 min', exact: true })).toBeVisible()
+  await dialog.getByRole('link', { name: /^Replication/ }).click()
+  await expect(page.getByRole('heading', { name: 'Replication and acknowledgements' })).toBeInViewport()
+  await bar.getByRole('link', { name: 'Part 2 of 3' }).click()
+  await dialog.getByRole('link', { name: 'Continue' }).click()
+  await bar.getByRole('checkbox', { name: 'Done' }).check()
+  await bar.getByRole('link', { name: 'Part 2 of 3' }).click()
+  await expect(dialog.getByRole('link', { name: 'Continue' })).toHaveAttribute('href', '#/lesson/choosing-messaging')
 })
 
 test('a file that names an unknown section is refused', async ({ page }) => {

@@ -65,7 +65,13 @@ export function hasStarted(parts: readonly PlanPart[], progress: Progress): bool
 export function indexToContinue(parts: readonly PlanPart[], progress: Progress): number {
   const keys = parts.map((part) => (isLinked(part) ? partKey(part) : null))
   const left = listNewestFirst(progress.places).find(([key]) => keys.includes(key))
-  return left ? keys.indexOf(left[0]) : keys.findIndex((key) => key !== null && !(key in progress.done))
+  if (!left) return keys.findIndex((key) => key !== null && !(key in progress.done))
+  const [key, place] = left
+  // The sections of a lesson share its key.
+  const section = parts.findIndex(
+    (part) => part.kind === 'lesson' && partKey(part) === key && part.section === place.part,
+  )
+  return section === -1 ? keys.indexOf(key) : section
 }
 
 /** Like `openingLink`, but a story or a whole lesson opens where the learner stopped. */

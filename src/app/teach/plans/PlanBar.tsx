@@ -1,6 +1,7 @@
 // The lab's bar for a part of the course plan that the user is following: its title, its notes and its neighbours.
 
 import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
+import { isLinked, type LinkedPart } from '../../../runs/plans/plan.ts'
 import type { ProgressKey } from '../../../runs/progress/progress.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Icon } from '../../../view/icons.tsx'
@@ -50,9 +51,7 @@ export function PlanBar({ run }: { readonly run?: Run }) {
       <span className={css.title}>
         {text(part.kind === 'task' || part.kind === 'checkedTask' ? plan.title : part.title)}
       </span>
-      {(part.kind === 'task' || part.kind === 'run' || (part.kind === 'exercise' && part.id === BLANK_PAGE.id)) && (
-        <DoneCheckbox progressKey={partKey(part)} />
-      )}
+      {isLinked(part) && isTickedByHand(part) && <DoneCheckbox progressKey={partKey(part)} />}
       <button type="button" className={`${controls.icon} ${css.projector}`} {...projectorLabel} onClick={openProjector}>
         <Icon name="enlarge" size={18} />
       </button>
@@ -81,7 +80,12 @@ export function PlanBar({ run }: { readonly run?: Run }) {
   )
 }
 
-/** Nothing judges a free-text task, a saved run or the blank page, so the learner says when it is done. */
+/** Nothing judges a free-text task, a saved run, a lesson's section or the blank page, so the learner says when it is done. */
+function isTickedByHand(part: LinkedPart): boolean {
+  if (part.kind === 'lesson') return part.section !== undefined
+  return part.kind === 'task' || part.kind === 'run' || (part.kind === 'exercise' && part.id === BLANK_PAGE.id)
+}
+
 function DoneCheckbox({ progressKey }: { readonly progressKey: ProgressKey }) {
   const texts = useTexts(barTexts)
   const isDone = useIsDone(progressKey)

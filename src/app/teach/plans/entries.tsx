@@ -1,5 +1,6 @@
 // The rows of a plan's list of parts.
 
+import type { KeyboardEvent } from 'react'
 import { exerciseCards } from '../../../exercises/registry.ts'
 import { DIFFICULTY_TITLES } from '../../../exercises/texts.ts'
 import { type LinkedPart, listPoints, type SlidePart } from '../../../runs/plans/plan.ts'
@@ -29,6 +30,7 @@ export function PartEntry({ plan, index, part }: PlanPosition & { readonly part:
   const { player, playbackHandlers } = useHoverPlayer()
   const card = subjectOfPart(part, useCatalogue())
   const difficulty = part.kind === 'exercise' && exerciseCards.find(({ id }) => id === part.id)?.difficulty
+  const isTitledAfterLesson = part.kind === 'lesson' && text(part.title).startsWith(text(card.title))
   const isDone = useIsDone(partKey(part))
   const hasMisses = useMissedQuestions(part.kind === 'story' ? part.pattern : '').some(
     ({ story }) => part.kind === 'story' && story === part.id,
@@ -46,7 +48,7 @@ export function PartEntry({ plan, index, part }: PlanPosition & { readonly part:
         <strong>{text(part.title)}</strong>
         <span className={css.subtitle}>
           {[
-            card.title,
+            !isTitledAfterLesson && card.title,
             part.kind !== 'story' && PART_KIND_NAMES[part.kind],
             difficulty && DIFFICULTY_TITLES[difficulty],
           ]
@@ -77,8 +79,22 @@ export function SlideEntry({ plan, index, part, isCurrent }: SlideEntryProps) {
     location.assign(slideLink({ plan, index }))
     openProjector()
   }
+  // Shift P projects any other part, but a dialog turns the page's shortcuts off.
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key.toLowerCase() !== 'p' || !event.shiftKey || event.altKey || event.ctrlKey || event.metaKey) return
+    // The dialog is gone by the time the page gets the key, which would then project a second time.
+    event.preventDefault()
+    project()
+  }
   return (
-    <div className={css.slide} tabIndex={-1} aria-current={isCurrent} data-first-focus={isCurrent || undefined}>
+    // biome-ignore lint/a11y/noStaticElementInteractions: the key is a shortcut for the button inside.
+    <div
+      className={css.slide}
+      tabIndex={-1}
+      aria-current={isCurrent}
+      data-first-focus={isCurrent || undefined}
+      onKeyDown={onKeyDown}
+    >
       <h3>{text(part.title)}</h3>
       <IconButton icon="enlarge" size={18} title={texts.projectFromSlide} onClick={project} />
       {points.length > 0 && <PointList points={points} />}

@@ -1,8 +1,8 @@
 import type { ComponentProps } from 'react'
 import css from './FittedPoints.module.css'
 
-/** A point that was typed with a dash or a number gets no second marker. */
-const TYPED_MARKER = /^(?:[-–—•*]|\d+[.)])\s/
+/** A point that was typed or pasted with a dash, a bullet or a number gets no second marker. */
+const TYPED_MARKER = /^(?:[-–—•*■□▪●○◦➢►→]|\d+[.)])\s/
 
 interface Props extends Pick<ComponentProps<'ol'>, 'ref' | 'style'> {
   readonly points: readonly string[]
