@@ -26,6 +26,10 @@ const CASES: readonly (readonly [RunDescription, RegExp])[] = [
     /^stopped: The bank takes too long, so calls outlast/,
   ],
   [
+    { pattern: 'timeout', variant: 'deadline', parameters: { workBank: 1500 } },
+    /^degraded: The bank takes too long\. The last 7 requests failed\.$/,
+  ],
+  [
     { pattern: 'timeout', parameters: { requestRate: 10 } },
     /^stopped: The shop can handle only [\d.]+ of 10 requests a second, so calls time out while they wait for a worker\.$/,
   ],

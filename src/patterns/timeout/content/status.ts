@@ -98,7 +98,7 @@ function statusOf(present: Now, settings: TimeoutSettings, variant: string): Rul
     ['# call is queued at @shop', '# calls are queued at @shop'],
     ['# appel attend dans la file de @shop', '# appels attendent dans la file de @shop'],
   )
-  if (cause || queued > (present.wasWorking ? 2 * settings.workers : 0))
+  if (cause || isTooLong || queued > (present.wasWorking ? 2 * settings.workers : 0))
     return isTooLong ? counting(cause ?? overload) : counting(cause ?? backlog, HELD_WORKER)
   const mean = formatMs(10 * Math.round(timesOf(present, route).meanMs / 10))
   return say(
