@@ -151,7 +151,7 @@ async function showRunForm({ page, dialog, language }: User): Promise<Locator> {
   await page.goto('./#/?plan=failures&teach')
   await dialog.getByRole('button', { name: texts.editCopy }).click()
   await dialog.getByRole('radio', { name: texts.run }).check()
-  return dialog.getByLabel(texts.runLink)
+  return dialog.getByRole('textbox', { name: texts.runLink })
 }
 
 const addLinkToPlan: Give = async (user) => submit(await showRunForm(user), '#/sagga')
@@ -252,7 +252,8 @@ async function expectRefusal(user: User, hash: string, [, give, reason]: BadInpu
   const { page, dialog } = user
   await page.goto('about:blank')
   await page.goto(`./${hash}`)
-  await expect(page.getByRole('banner')).toBeVisible()
+  // On a phone, an exercise opens in a dialog, which has a header too.
+  await expect(page.getByRole('banner').first()).toBeVisible()
   await expect(page.locator('main[aria-busy=true]')).toHaveCount(0)
   if (hash.includes('exercise=')) await expect(user.code).toBeVisible()
   const main = await page.getByRole('main').elementHandle()
