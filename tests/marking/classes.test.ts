@@ -118,7 +118,13 @@ describe.each(['a form’s table', 'a form’s workbook'] as const)('with a chos
       const marks = students.map((student) => items.map(({ id }) => countedMarkOf(student, id, true)))
       const isShared = (row: Row, column: 'email' | 'number') =>
         row[column] !== '' && rows.some((other) => other.student !== row.student && other[column] === row[column])
-      const doubted = rows.filter((row) => isShared(row, 'email') || isShared(row, 'number'))
+      const differ = (a: string, b: string) => a !== '' && b !== '' && a !== b
+      // Two rows that only their name joins may be namesakes, such as Hùng and Hưng.
+      const areNamesakes = (a: Row, b: Row) =>
+        differ(a.number, b.number) || (differ(a.email, b.email) && a.name.toLowerCase() !== b.name.toLowerCase())
+      const hasNamesake = (row: Row) =>
+        identifier === 'Name' && rows.some((other) => other.student === row.student && areNamesakes(row, other))
+      const doubted = rows.filter((row) => isShared(row, 'email') || isShared(row, 'number') || hasNamesake(row))
       const mayBeEmpty = (index: number) => doubted.some(({ student }) => student === rows[index]?.student)
       expect(marks).toEqual(
         expected.map((own, row) =>

@@ -36,7 +36,7 @@ interface Instant {
   readonly node: NodeSnapshot
   /** What the chart shows of each unfinished instance. */
   readonly shown: ReadonlyMap<InstanceId, InstanceValues | undefined>
-  /** The last value that the node has written under each key of its disk. */
+  /** The last value that the node has written under each key of its disk, unless a crash has undone that write. */
   readonly written: Readonly<Record<string, unknown>>
 }
 
@@ -105,12 +105,15 @@ function drawRun(pattern: Pattern, parameters: Settings, seed: number): Run {
 function* instantsOf(id: string, trace: readonly TraceEvent[], index: ReturnType<ReturnType<typeof indexInstances>>) {
   const context = {}
   const written: Record<string, unknown> = {}
+  const synced: Record<string, unknown> = {}
   let isUp = true
   let hasChanged = false
   for (const [position, event] of trace.entries()) {
     const isOwn = 'node' in event && event.node === id
     if (isOwn && event.type === 'node.context') Object.assign(context, event.changes)
     if (isOwn && event.type === 'disk.written') written[event.key] = event.value
+    if (isOwn && event.type === 'disk.synced') for (const key of event.keys) synced[key] = written[key]
+    if (isOwn && event.type === 'node.crashed') Object.assign(written, synced)
     if (isOwn && (event.type === 'node.crashed' || event.type === 'node.restarted'))
       isUp = event.type !== 'node.crashed'
     hasChanged ||= (isOwn && event.type === 'node.context') || event.instances?.some(({ node }) => node === id) === true
