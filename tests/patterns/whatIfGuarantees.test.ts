@@ -66,7 +66,10 @@ function listChanges(story: Run, pattern: Pattern): { name: string; run: Run }[]
   })
 }
 
-test.for(cases)('$path agrees with `run` on a claim that is no longer violated', { tags: ['long'] }, async (one) => {
+/** With every case, the retry storm takes more than half of the usual limit on an idle machine. */
+const OPTIONS = { tags: ['long'], timeout: 900_000 }
+
+test.for(cases)('$path agrees with `run` on a claim that is no longer violated', OPTIONS, async (one) => {
   const { path, pattern, story } = one
   const steps = story.steps.map(({ id }, index) => ({ id, original: stepRun(pattern, story, index) }))
   const violating = [...new Map(steps.map((step) => [JSON.stringify(step.original), step])).values()].filter(
