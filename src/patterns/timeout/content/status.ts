@@ -93,13 +93,13 @@ function statusOf(present: Now, settings: TimeoutSettings, variant: string): Rul
   const isLossy = findStrain(present, nodesOn(ofShop))?.lossPercent
   if (trouble) return explain(trouble, isLossy ? describeBlocking(ofShop) : undefined)
   if (blocked) return blocked
+  if (isTooLong) return counting(overload)
   const backlog = counted(
     queued,
     ['# call is queued at @shop', '# calls are queued at @shop'],
     ['# appel attend dans la file de @shop', '# appels attendent dans la file de @shop'],
   )
-  if (cause || isTooLong || queued > (present.wasWorking ? 2 * settings.workers : 0))
-    return isTooLong ? counting(cause ?? overload) : counting(cause ?? backlog, HELD_WORKER)
+  if (cause || queued > (present.wasWorking ? 2 * settings.workers : 0)) return counting(cause ?? backlog, HELD_WORKER)
   const mean = formatMs(10 * Math.round(timesOf(present, route).meanMs / 10))
   return say(
     'working',
