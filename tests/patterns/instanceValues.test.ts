@@ -16,6 +16,7 @@ import { coordinatorFields } from '../../src/patterns/two-phase-commit/protocol/
 import { RANDOM_KINDS, randomInterventions } from '../../src/sim/check/randomInterventions.ts'
 import { statechartOf } from '../../src/sim/machine/statechart.ts'
 import { randomStream } from '../../src/sim/random.ts'
+import { type DiskSnapshot, diskAfterCrash, foldDisk } from '../../src/sim/replay/diskSnapshot.ts'
 import type { NodeSnapshot } from '../../src/sim/replay/nodeSnapshot.ts'
 import { createTraceBuffer } from '../../src/sim/replay/traceBuffer.ts'
 import type { Run, Settings } from '../../src/sim/run.ts'
@@ -36,8 +37,8 @@ interface Instant {
   readonly node: NodeSnapshot
   /** What the chart shows of each unfinished instance. */
   readonly shown: ReadonlyMap<InstanceId, InstanceValues | undefined>
-  /** The last value that the node has written under each key of its disk, unless a crash has undone that write. */
-  readonly written: Readonly<Record<string, unknown>>
+  /** What the node has written and still remembers, even if its disk has since been wiped. */
+  readonly written: DiskSnapshot
 }
 
 /** Returns pairs of what the chart shows and what the trace says. */
@@ -71,7 +72,7 @@ const CASES: readonly (readonly [pattern: string, role: string, Settings, Compar
     { visibilityTimeout: 300 },
     ({ node, shown, written }) => {
       const { waiting = [], handedOut = {} } = queueFields.of(node)
-      const stored = Object.values(written) as ({ id: number; received: number } | null)[]
+      const stored = Object.values(written).map(({ value }) => value) as ({ id: number; received: number } | null)[]
       return [...waiting, ...Object.keys(handedOut).map(Number)].map((id) => [
         shown.get(id),
         { holder: handedOut[id] ?? null, received: stored.find((message) => message?.id === id)?.received },
@@ -104,16 +105,14 @@ function drawRun(pattern: Pattern, parameters: Settings, seed: number): Run {
 /** Yields each instant at which the node is up, and its fields or its instances change. */
 function* instantsOf(id: string, trace: readonly TraceEvent[], index: ReturnType<ReturnType<typeof indexInstances>>) {
   const context = {}
-  const written: Record<string, unknown> = {}
-  const synced: Record<string, unknown> = {}
+  let written: DiskSnapshot = {}
   let isUp = true
   let hasChanged = false
   for (const [position, event] of trace.entries()) {
     const isOwn = 'node' in event && event.node === id
     if (isOwn && event.type === 'node.context') Object.assign(context, event.changes)
-    if (isOwn && event.type === 'disk.written') written[event.key] = event.value
-    if (isOwn && event.type === 'disk.synced') for (const key of event.keys) synced[key] = written[key]
-    if (isOwn && event.type === 'node.crashed') Object.assign(written, synced)
+    if (isOwn && event.type !== 'disk.lost')
+      written = event.type === 'node.crashed' ? diskAfterCrash(written) : foldDisk(written, event)
     if (isOwn && (event.type === 'node.crashed' || event.type === 'node.restarted'))
       isUp = event.type !== 'node.crashed'
     hasChanged ||= (isOwn && event.type === 'node.context') || event.instances?.some(({ node }) => node === id) === true
