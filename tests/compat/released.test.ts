@@ -1,4 +1,4 @@
-// Links, files, intervention lines and command lines from the released versions (621ecaa, 36575c5, 1.0.0, 1.1.0, 1.4.0 to 1.7.0, 2.0.0 and 2.1.0)
+// Links, files, intervention lines and command lines from the released versions (621ecaa, 36575c5, 1.0.0, 1.1.0, 1.4.0 to 1.7.0, 2.0.0 to 2.2.0)
 // must give the same runs and the same verdicts.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
