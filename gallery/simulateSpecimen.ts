@@ -40,6 +40,7 @@ export function simulateSpecimen(specimen: Specimen): SimulatedSpecimen {
   return {
     frameAt: (t, playing) => ({
       t,
+      gestureUs: t,
       playing,
       speed: 1,
       pace: createConstantPace(1),

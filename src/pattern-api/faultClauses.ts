@@ -1,7 +1,8 @@
 // Says that a fault is in force, as a clause that mentions its node, or its link and the direction.
+
 import type { Intervention, LinkSelector } from '../sim/intervention.ts'
 import { senderOfLinks } from '../sim/interventions/nodeLinks.ts'
-import { frenchPercent, smallestSide } from '../sim/interventions/wording/kindPhrases.ts'
+import { frenchPercent, roundFactor, smallestSide } from '../sim/interventions/wording/kindPhrases.ts'
 import { formatDuration } from '../text/durations.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { mentionAll } from '../text/mentions.ts'
@@ -126,7 +127,7 @@ export function describeFault(fault: Intervention): LocalizedText {
         `est ${withDecimalComma(fault.factor)} fois plus lent`,
       )
     case 'traffic':
-      return describeTraffic(Math.max(fault.factor, fault.first ?? 0), fault.first !== undefined)
+      return describeTraffic(roundFactor(Math.max(fault.factor, fault.first ?? 0)), fault.first !== undefined)
     // The others end as they begin.
     default:
       return { en: 'a fault has occurred', fr: 'une panne est survenue' }

@@ -116,11 +116,12 @@ test('a suspended session simulates an edit only once it resumes, or for its has
 })
 
 test('the twin can have another design', async () => {
-  const { state, useSession, frames } = await openShop()
+  const { state, useSession, frames, showBeside } = await openShop()
   const workers = createWorkers()
   const twin = createTwin({
     useSession,
     frames,
+    showBeside,
     connect: (listeners) => createSimulationClient(listeners, workers),
     nextFrame: () => {},
   })

@@ -26,3 +26,8 @@ export function extendRunAfter(atUs: number, run: Run, pattern: Pattern, situati
   if (run.until - atUs >= neededUs || run.challenge !== undefined) return run
   return { ...run, until: Math.min(Math.ceil((atUs + followUpUs) / US_PER_S) * US_PER_S, UNTIL_MAX_US) }
 }
+
+/** A gesture at the run's last instant comes a microsecond after its events, so it needs a longer run to be valid. */
+export function withRoomForGesture(atUs: number | undefined, run: Run, pattern: Pattern, situation?: Situation): Run {
+  return atUs === run.until + 1 ? extendRunAfter(run.until, run, pattern, situation) : run
+}

@@ -7,6 +7,7 @@ import { isTask } from '../runs/subjects/isTask.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import type { Run } from '../sim/run.ts'
 import { addInterventions, newInterventions, removeLines } from './edits.ts'
+import { withRoomForGesture } from './extendRun.ts'
 import type { SessionState } from './state.ts'
 
 /** Returns the lines of a situation that give way to the user's first fault, unless it is a task or someone has sent it. */
@@ -31,6 +32,7 @@ export function storyLinesStopped(after: Run, effectUs: number | undefined, sess
 
 /** Returns the run that adding `line` to the open one would give, without the lines that give way. It is not validated. */
 export function runWithLine(line: Intervention, run: Run, session: SessionState): Run {
-  const after = addInterventions(line)(run)
+  const longer = session.pattern ? withRoomForGesture(startTime(line), run, session.pattern) : run
+  const after = addInterventions(line)(longer)
   return removeLines([...linesTakenOver([line], session), ...storyLinesStopped(after, startTime(line), session)])(after)
 }

@@ -1,6 +1,6 @@
 // Where the open run comes from: the run as it was opened, and its situation.
 import type { Pattern, ShowMe, Situation } from '../pattern-api/definePattern.ts'
-import { showMeRun } from '../runs/scripts/showMeRun.ts'
+import { answerRunsOf } from '../runs/scripts/showMeRun.ts'
 import { isSameUpToEnd, situationOf } from '../runs/scripts/situationOf.ts'
 import type { Run } from '../sim/run.ts'
 import { US_PER_MS } from '../sim/time.ts'
@@ -24,7 +24,7 @@ export function originOf(run: Run, past: readonly Move[], pattern: Pattern): Ori
   const original = opened === run ? undefined : situationOf(opened, pattern)
   const shown = original?.showMe
   if (shown && run.until >= shown.answeredAtMs * US_PER_MS)
-    if (isSameUpToEnd(run, showMeRun(pattern, original, shown), pattern))
+    if (answerRunsOf(pattern, original, shown).some((answer) => isSameUpToEnd(run, answer, pattern)))
       return { situation: original, isEdited: true, shown }
   const exact = situationOf(run, pattern)
   if (exact) return { situation: exact, isEdited: false }

@@ -42,7 +42,7 @@ test('a fault on a node that only the twin has swaps the two runs, until it is u
   const variants = () => [state().run?.variant, twinOf(state().run as Run, comparison, pattern).variant]
   expect(state().addInterventions({ kind: 'crash', node: 'bffPhone', at: playhead() })).toEqual([])
   expect(variants()).toEqual(['bff', 'generic'])
-  expect(usePlayback.getState()).toMatchObject({ playing: true, playheadUs: 1_450_000 })
+  expect([usePlayback.getState().playing, playhead()]).toEqual([true, 1_450_000])
   expect(twinOf(state().run as Run, comparison, pattern).parameters).toEqual(parameters)
   state().undo()
   expect(variants()).toEqual(['generic', 'bff'])

@@ -12,6 +12,8 @@ import type { Recording } from '../sim/replay/recording.ts'
 import type { Run, Settings } from '../sim/run.ts'
 import type { ClientListeners, SimulationClient, TraceBatch } from '../worker/client.ts'
 import { canReuseSimulation } from '../worker/protocol.ts'
+import { divergenceTime } from './branches/runDiff.ts'
+import { createCatchUp } from './catchUp.ts'
 import { startStatusHistory } from './lazyStatusHistory.ts'
 import { maySimulate } from './programs/approval.ts'
 import { INITIAL_STATE, type SessionState } from './state.ts'
@@ -68,14 +70,12 @@ export function createSimulationBridge(
   let isDeferred = false
   let history: StatusHistoryWriter | null = null
 
+  let playheadUs = 0
+  const catchUp = createCatchUp()
+
   const client = connect({
     onTrace(batch) {
-      pendingBatch = batch
-      // If this is the first batch after an edit, publish it on the next frame instead of throttling it.
-      if (traceWindow.addBatch(batch)) framesToSkip = 0
-      if (batch.current) history?.extend(batch.frontierUs)
-      updateWindow()
-      requestPublish()
+      for (const released of catchUp.add(batch, playheadUs)) addBatch(released)
     },
     onError(error) {
       // A program must not seem to have caused the violations in the previous program's trace.
@@ -88,6 +88,17 @@ export function createSimulationBridge(
     },
   })
   const traceWindow = createTraceWindow(client)
+
+  function addBatch(batch: TraceBatch): void {
+    const isFirst = traceWindow.addBatch(batch)
+    if (!batch.current) return
+    pendingBatch = batch
+    // The frames are waiting for the first batch after an edit, and for the one that reaches the playhead.
+    if (isFirst || (get().frontier < playheadUs && playheadUs <= batch.frontierUs)) framesToSkip = 0
+    history?.extend(batch.frontierUs)
+    updateWindow()
+    requestPublish()
+  }
 
   function discardTrace(): void {
     const { run, pattern, topology, recordingVersion } = get()
@@ -145,6 +156,7 @@ export function createSimulationBridge(
       isApproved && isSameProtocol && before.topology?.nodes.map(({ id }) => id).join() === nodes.join()
     if (!keepsTrace) traceWindow.reset(nodes)
     traceWindow.expectNewRun()
+    catchUp.start(keepsTrace)
     pendingBatch = null
     if (history && keepsTrace && isReused) history.edit(run)
     else history = startStatusHistory(run, pattern, traceWindow.recording)
@@ -158,7 +170,8 @@ export function createSimulationBridge(
       // Showing a run clears a failure and its retry action. Any other retry action belongs to the notice, so it stays.
       retry: before.status === 'failed' ? null : before.retry,
       otherEngine: otherEngineOf(run, pattern),
-      ...(keepsTrace ? {} : { frontier: 0, coverage: {}, recordingVersion: before.recordingVersion + 1 }),
+      frontier: keepsTrace ? frontierAfterEdit(before, run) : 0,
+      ...(keepsTrace ? {} : { coverage: {}, recordingVersion: before.recordingVersion + 1 }),
       ...extraState,
     })
     isDeferred = isApproved && isSuspended
@@ -207,7 +220,10 @@ export function createSimulationBridge(
     show,
     recording,
     statusHistory: () => history,
-    setPlayhead: updateWindow,
+    setPlayhead(t) {
+      playheadUs = t
+      updateWindow(t)
+    },
     hash,
     suspend,
     close,
@@ -224,6 +240,11 @@ function setupOf(run: Run, pattern: Pattern, before: SessionState): { settings: 
   if (isSameSetup && before.topology) return { settings: before.settings, topology: before.topology }
   const settings = resolveSettings(pattern, run.variant, run.parameters)
   return { settings, topology: pattern.topology(settings, run.variant, run.seed) }
+}
+
+/** Returns how far (µs) the trace that has been simulated is also that of `run`. */
+function frontierAfterEdit({ run: before, frontier }: SessionState, run: Run): number {
+  return before ? Math.max(0, Math.min(frontier, divergenceTime(before, run) - 1, run.until)) : 0
 }
 
 function limitIn({ events }: Recording): SessionState['limit'] {

@@ -84,14 +84,14 @@ export interface SessionState {
   /** The run's parameters with the defaults filled in. */
   readonly settings: Settings
   readonly topology: Topology | null
-  /** The time (µs) up to which the run has been simulated. */
+  /** The time (µs) up to which the run has been simulated. An edit takes it back to just before the change. */
   readonly frontier: number
   /** The state machine transitions taken up to the frontier. */
   readonly coverage: Coverage
   /** True once the run has been simulated to its end or has hit a limit. */
   readonly done: boolean
   readonly limit: LimitReached | null
-  /** True until a batch of this run has arrived. The recording may still hold the previous run, if it has the same variant and nodes. */
+  /** True until the recording holds this run. It may still hold the previous one, if that has the same variant and nodes. */
   readonly outdated: boolean
   /** True while the trace at the playhead, which was evicted from memory, is being simulated again. */
   readonly resimulating: boolean

@@ -19,6 +19,7 @@ function createSessionWithTwin() {
   const twin = createTwin({
     useSession: session.useSession,
     frames: session.frames,
+    showBeside: session.showBeside,
     connect: (listeners) => createSimulationClient(listeners, workers),
     nextFrame: (paint) => pendingPaints.push(paint),
   })

@@ -9,8 +9,8 @@ import type { Run } from '../sim/run.ts'
 import { createSimulationClient } from '../worker/client.ts'
 import { isSameRun } from './branches/controller.ts'
 import { validateEdit } from './edits.ts'
-import { createFramePublisher, nodeInterventionsOf } from './playback/frames.ts'
-import { frames } from './playback/playback.ts'
+import { createFramePublisher, followFrontier, nodeInterventionsOf } from './playback/frames.ts'
+import { frames, type Playback, showBeside } from './playback/playback.ts'
 import type { Side } from './side.ts'
 import { type BridgeDeps, createSimulationBridge } from './simulationBridge.ts'
 import { INITIAL_STATE, type SessionState } from './state.ts'
@@ -35,6 +35,7 @@ export interface TwinDeps extends BridgeDeps {
   readonly useSession: Session['useSession']
   /** The frames of the open run, which set the twin's playhead. */
   readonly frames: Side['frames']
+  readonly showBeside: Playback['showBeside']
 }
 
 interface Twin extends Side {
@@ -42,14 +43,19 @@ interface Twin extends Side {
   suspendSimulation(): () => void
 }
 
-export function createTwin({ useSession: session, frames: openFrames, ...bridgeDeps }: TwinDeps): Twin {
+export function createTwin({ useSession: session, frames: openFrames, showBeside, ...bridgeDeps }: TwinDeps): Twin {
   const useStore = create<SessionState>()(() => INITIAL_STATE)
   const bridge = createSimulationBridge(bridgeDeps, useStore.getState, useStore.setState)
+  const timeToShow = followFrontier(useStore.getState, bridge.recording)
   const publisher = createFramePublisher({
     recording: bridge.recording,
     interventions: () => nodeInterventionsOf(useStore.getState()),
-    playbackState: openFrames.current,
+    playbackState() {
+      const open = openFrames.current()
+      return { ...open, t: timeToShow(open.t) }
+    },
   })
+  showBeside(bridge.recording)
   let unsubscribe: (() => void) | null = null
 
   function sync(): void {
@@ -102,6 +108,7 @@ export function createTwin({ useSession: session, frames: openFrames, ...bridgeD
 export const twin = createTwin({
   useSession,
   frames,
+  showBeside,
   connect: createSimulationClient,
   nextFrame: (paint) => requestAnimationFrame(paint),
 })

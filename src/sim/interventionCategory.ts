@@ -19,10 +19,6 @@ export function isFault(intervention: Pick<Intervention, 'kind'>): boolean {
   return categoryOf(intervention) === 'fault'
 }
 
-export function isRepair(line: Intervention): line is Intervention & { readonly kind: 'heal' | 'restart' } {
-  return categoryOf(line) === 'repair'
-}
-
 /** The faults that take a node down until it restarts. */
 const CRASHING: readonly InterventionKind[] = ['crash', 'kill']
 /** Those that keep a node from being reached at all. */

@@ -1,4 +1,4 @@
-// A user who follows a situation's question at its pause gets the written answer, if one setting or one click does it.
+// A user who follows a situation's question at its pause gets the written answer, if one setting or a few clicks there do it.
 import { describe, expect, test } from 'vitest'
 import { healNetwork } from '../../src/app/lab/faults/healNetwork.ts'
 import { toolsetOf } from '../../src/app/lab/faults/toolsetOf.ts'
@@ -6,7 +6,7 @@ import type { Pattern, ShowMe, Situation } from '../../src/pattern-api/definePat
 import { situationRun } from '../../src/pattern-api/initialRuns.ts'
 import { registry } from '../../src/patterns/registry.ts'
 import { createTestSession } from '../../src/session/testing/testSession.ts'
-import type { Intervention, InterventionKind } from '../../src/sim/intervention.ts'
+import { type Intervention, type InterventionKind, startTime } from '../../src/sim/intervention.ts'
 import { US_PER_MS } from '../../src/sim/time.ts'
 import { sentenceNamer } from '../../src/text/nodeNames.ts'
 import { interventionTimeOf } from '../../src/view/frame.ts'
@@ -29,8 +29,9 @@ const linesOf = (pattern: Pattern, situation: Situation): readonly Intervention[
   situationRun(pattern, { ...situation, interventions: situation.showMe?.interventions ?? [] }).interventions
 
 /** A clock is dragged, to a place that no hand can hit. The variant of a click is that of the pair's run that it lands in. */
-function isOneGesture({ variant, parameters = {} }: ShowMe, lines: readonly Intervention[]): boolean {
-  if (lines.length > 0) return lines.length === 1 && lines[0]?.kind !== 'skew'
+function isDoneAtPause({ variant, parameters = {} }: ShowMe, lines: readonly Intervention[], pauseMs: number): boolean {
+  if (lines.length > 1) return lines.every((line) => startTime(line) === pauseMs * US_PER_MS)
+  if (lines.length > 0) return lines[0]?.kind !== 'skew'
   return Object.keys(parameters).length + (variant === undefined ? 0 : 1) === 1
 }
 
@@ -67,7 +68,7 @@ async function playToConclusion(ms: number, lab: Lab) {
 }
 
 describe.each(registry)('$id', ({ load }) => {
-  test('a question that takes one setting or one click is answered when followed by hand', {
+  test('a question that takes one setting or clicks at its pause is answered when followed by hand', {
     tags: 'long',
   }, async () => {
     const pattern = (await load()).default
@@ -75,7 +76,7 @@ describe.each(registry)('$id', ({ load }) => {
     for (const situation of pattern.situations) {
       const { id, point, tryThis, showMe } = situation
       const lines = linesOf(pattern, situation)
-      if (!point || !showMe || !isOneGesture(showMe, lines)) continue
+      if (!point || !showMe || !isDoneAtPause(showMe, lines, point.madeAtMs)) continue
       // A setting does not extend the run, so its ending offers a later answer. An opening must not need that.
       if (situation !== pattern.situations[0] && showMe.answeredAtMs > situation.untilMs) continue
       // With reduced motion, an edit does not start playback, which must reach the answer all the same.
@@ -86,13 +87,16 @@ describe.each(registry)('$id', ({ load }) => {
 
       const [line] = lines
       const [setting] = Object.entries(showMe.parameters ?? {})
-      if (line) click(line, lab)
-      else if (setting) session().setParameter(...setting)
-      else session().setVariant(showMe.variant ?? '')
+      for (const clicked of lines) {
+        click(clicked, lab)
+        await lab.settle()
+      }
+      if (!line && setting) session().setParameter(...setting)
+      else if (!line) session().setVariant(showMe.variant ?? '')
       expect.soft(await playToConclusion(showMe.answeredAtMs, lab), id).toEqual(showMe.answer)
 
       const { topology } = session()
-      if (!line || !('node' in line) || !topology) continue
+      if (!line || lines.length > 1 || !('node' in line) || !topology) continue
       for (const lang of ['en', 'fr'] as const) {
         const name = sentenceNamer(topology, lang)(line.node)
         expect

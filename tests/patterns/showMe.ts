@@ -5,7 +5,7 @@ import { isFaultIn } from '../../src/pattern-api/faultActions.ts'
 import { situationRun } from '../../src/pattern-api/initialRuns.ts'
 import type { ShowMeChecks } from '../../src/pattern-api/lessonChecks.ts'
 import { checkRun } from '../../src/runs/reading/checkRun.ts'
-import { showMeRun } from '../../src/runs/scripts/showMeRun.ts'
+import { answerRunsOf, showMeRun } from '../../src/runs/scripts/showMeRun.ts'
 import { instantAt } from '../../src/runs/walkthroughs/evaluateStep.ts'
 import { simulateAndRecord } from '../../src/runs/walkthroughs/rehearsal.ts'
 import { startTime } from '../../src/sim/intervention.ts'
@@ -44,13 +44,13 @@ export function testShowMe(pattern: Pattern): void {
 
       const until = answeredAtMs * US_PER_MS
       const endOf = (played: Run) => instantAt(simulateAndRecord({ ...played, until }, pattern), until)
-      const [end, unedited] = [endOf(run), endOf(situationRun(pattern, situation))]
+      const unedited = endOf(situationRun(pattern, situation))
       const checks = (await loadChecks?.())?.showMeChecks?.[id] ?? []
       expect(checks, 'Add this situation to `showMeChecks`, in content/lessonChecks.ts.').not.toEqual([])
-      for (const { says, holds } of checks) {
-        expect(answer.en).toContain(says)
-        expect(holds(end, unedited), `No run shows “${says}”. Metrics: ${JSON.stringify(end.metrics)}`).toBe(true)
-      }
+      for (const { says } of checks) expect(answer.en).toContain(says)
+      for (const end of answerRunsOf(pattern, situation, showMe).map(endOf))
+        for (const { says, holds } of checks)
+          expect(holds(end, unedited), `No run shows “${says}”. Metrics: ${JSON.stringify(end.metrics)}`).toBe(true)
     })
   }
 }

@@ -2,8 +2,8 @@
 import { create } from 'zustand'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import type { RecordedRun } from '../../runs/walkthroughs/evaluateStep.ts'
-import { createConstantPace } from '../../view/frame.ts'
-import { createFramePublisher, type FrameInputs, nodeInterventionsOf } from '../playback/frames.ts'
+import { createConstantPace, type Frame } from '../../view/frame.ts'
+import { createFramePublisher, nodeInterventionsOf } from '../playback/frames.ts'
 import type { Side } from '../side.ts'
 import { INITIAL_STATE, type SessionState } from '../state.ts'
 
@@ -14,7 +14,7 @@ export interface RecordedSide extends Side {
 
 export function createRecordedSide(
   { run, pattern, recording }: RecordedRun,
-  playbackState: FrameInputs['playbackState'],
+  playbackState: () => Pick<Frame, 't' | 'pace' | 'playing'>,
 ): RecordedSide {
   const settings = resolveSettings(pattern, run.variant, run.parameters)
   const topology = pattern.topology(settings, run.variant, run.seed)
@@ -23,7 +23,11 @@ export function createRecordedSide(
   const { frames, notify } = createFramePublisher({
     recording: () => recording,
     interventions: () => interventions,
-    playbackState,
+    playbackState() {
+      const playback = playbackState()
+      // A recorded run takes no gesture.
+      return { ...playback, gestureUs: playback.t }
+    },
   })
   return {
     useStore: create<SessionState>()(() => state),

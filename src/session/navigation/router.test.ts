@@ -87,6 +87,7 @@ describe('on page load', () => {
 
       const reopened = openTab(urlKind === 'bare' ? '' : before.browser.hash(), before.browser.last)
       await reopened.router.openInitial()
+      await reopened.settle()
 
       expect(reopened.state().run).toEqual(before.state().run)
       expect(reopened.playback()).toMatchObject({ playing: false, playheadUs: 1_234_000 })

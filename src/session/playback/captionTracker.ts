@@ -87,10 +87,14 @@ export function createCaptionTracker(
     const { run, pattern } = useSession.getState()
     return accountOf(run as Run, pattern as Pattern, trace, id)
   })
+  let found: readonly Headline[] = NO_CAPTIONS
   function headlines(): readonly Headline[] {
-    const { run, outdated } = useSession.getState()
-    // An account reads the run's settings, which do not match an outdated trace.
-    return run && !outdated ? findHeadlines(recording().events) : NO_CAPTIONS
+    const { run, outdated, frontier } = useSession.getState()
+    const stillHolds = ({ t }: Headline) => frontier > 0 && t <= frontier
+    // An account reads the run, which does not match an outdated trace. Those that precede the edit stay.
+    if (run && !outdated) found = findHeadlines(recording().events)
+    else if (!found.every(stillHolds)) found = found.filter(stillHolds)
+    return found
   }
 
   const captionsMemo = createMemo<readonly TimedCaption[]>()

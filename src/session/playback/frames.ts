@@ -9,7 +9,7 @@ import { createFaultsMemo } from './faultsMemo.ts'
 export interface FrameInputs {
   recording(): Recording
   interventions(): readonly Intervention[]
-  playbackState(): Pick<Frame, 't' | 'pace' | 'playing'>
+  playbackState(): Pick<Frame, 't' | 'gestureUs' | 'pace' | 'playing'>
 }
 
 const NO_INTERVENTIONS: readonly Intervention[] = []
@@ -20,6 +20,25 @@ export function nodeInterventionsOf({
   topology,
 }: Pick<SessionState, 'run' | 'topology'>): readonly Intervention[] {
   return run && topology ? expandAllHosts(run.interventions, topology.nodes) : NO_INTERVENTIONS
+}
+
+/**
+ * Returns a function that gives the time (µs) to show for a playhead. It waits at the frontier, so that nothing is shown of
+ * an instant that has not been simulated. After an edit, it stays where it was for as long as the former trace does.
+ */
+export function followFrontier(
+  getState: () => Pick<SessionState, 'frontier' | 'outdated'>,
+  getRecording: () => Recording,
+): (playheadUs: number) => number {
+  let shownUs = 0
+  let shownRecording: Recording | undefined
+  return (playheadUs) => {
+    const { frontier, outdated } = getState()
+    const keptUs = outdated && shownRecording === getRecording() ? shownUs : 0
+    shownRecording = getRecording()
+    shownUs = Math.min(playheadUs, Math.max(frontier, keptUs))
+    return shownUs
+  }
 }
 
 interface FramePublisher {
@@ -37,13 +56,14 @@ export function createFramePublisher(inputs: FrameInputs): FramePublisher {
   let lastNotified: Frame | null = null
 
   function current(): Frame {
-    const { t, pace, playing } = inputs.playbackState()
+    const { t, gestureUs, pace, playing } = inputs.playbackState()
     const recording = inputs.recording()
     const snapshot = recording.snapshotAt(t)
     const faults = faultsAt(inputs.interventions(), t)
     const isUnchanged =
       recordingVersion === recording.version &&
       frame?.t === t &&
+      frame.gestureUs === gestureUs &&
       frame.snapshot === snapshot &&
       frame.faults === faults &&
       frame.pace === pace &&
@@ -51,7 +71,8 @@ export function createFramePublisher(inputs: FrameInputs): FramePublisher {
     recordingVersion = recording.version
     if (!frame || !isUnchanged) {
       const outcomeOf = (id: number) => recording.messageOutcome(id)
-      frame = { t, snapshot, faults, speed: pace.speedAt(t), pace, playing, events: recording.events, outcomeOf }
+      const { events } = recording
+      frame = { t, gestureUs, snapshot, faults, speed: pace.speedAt(t), pace, playing, events, outcomeOf }
     }
     return frame
   }

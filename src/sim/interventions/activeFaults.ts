@@ -79,16 +79,28 @@ export function faultsAt(interventions: readonly Intervention[], t: number): Fau
 }
 
 /** Returns the ramp of a traffic intervention, or null if its factor is constant. */
-function rampOf({ first, factor, from, to }: Extract<Intervention, { kind: 'traffic' }>): Ramp | null {
+export function rampOf({ first, factor, from, to }: Extract<Intervention, { kind: 'traffic' }>): Ramp | null {
   return first === undefined || to === undefined ? null : { first, factor, from, to }
 }
 
-/** Returns the intervention with its end moved to `t` (µs). A ramp keeps its slope, so its final factor changes. */
+/** A ramp that is cut short may end up to this much later (µs) than asked. */
+export const RAMP_END_SLACK_US = 100
+/** A line gives a factor in millionths. */
+const FACTOR_SCALE = 1e6
+
+/**
+ * Returns the intervention with its end moved to `t` (µs). A ramp keeps its slope, or its earlier requests would move. So it
+ * ends at the first instant whose factor a line can give exactly.
+ */
 export function endingAt(intervention: Extract<Intervention, { from: number }>, t: number): Intervention {
   const ramp = intervention.kind === 'traffic' ? rampOf(intervention) : null
   if (!ramp) return { ...intervention, to: t }
-  const reached = ramp.first + ((ramp.factor - ramp.first) * (t - ramp.from)) / (ramp.to - ramp.from)
-  return { ...intervention, kind: 'traffic', factor: Math.round(reached * 1000) / 1000, to: t }
+  const rise = Math.round((ramp.factor - ramp.first) * FACTOR_SCALE)
+  const riseAt = (end: number) => (rise * (end - ramp.from)) / (ramp.to - ramp.from)
+  const ends = Array.from({ length: RAMP_END_SLACK_US }, (_, laterUs) => t + laterUs)
+  const to = ends.find((end) => Number.isInteger(riseAt(end))) ?? t
+  const factor = Math.round(ramp.first * FACTOR_SCALE + riseAt(to)) / FACTOR_SCALE
+  return { ...intervention, kind: 'traffic', factor, to }
 }
 
 function skewAt(interventions: readonly Intervention[], t: number): Record<string, number> {

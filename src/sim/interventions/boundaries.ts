@@ -1,6 +1,6 @@
 // The times at which interventions start and end, which is when the kernel acts on them.
 import { type Intervention, startTime } from '../intervention.ts'
-import { endTime } from './activeFaults.ts'
+import { endTime, rampOf } from './activeFaults.ts'
 
 export interface Boundary {
   readonly at: number
@@ -46,9 +46,10 @@ export function firstDifference(
  */
 export function firstVisibleDifference(before: readonly Intervention[], after: readonly Intervention[]): number {
   const keyIgnoringEnd = ({ at, edge, intervention }: Boundary) => {
-    // The slope of a traffic ramp depends on its end.
-    const isRamp = intervention.kind === 'traffic' && intervention.first !== undefined
-    return JSON.stringify([at, edge, isRamp ? intervention : { ...intervention, to: null }])
+    // A traffic ramp that is cut short has another last factor, but the same slope.
+    const ramp = intervention.kind === 'traffic' ? rampOf(intervention) : null
+    const slope = ramp && { factor: ((ramp.factor - ramp.first) / (ramp.to - ramp.from)).toPrecision(6) }
+    return JSON.stringify([at, edge, { ...intervention, ...slope, to: null }])
   }
   return firstDifferenceBy(before, after, () => 0, keyIgnoringEnd)
 }

@@ -197,6 +197,7 @@ test('describes the time, the nodes, the faults and the messages in flight', () 
   const flight = { id: 1, from: 'n1', to: 'n2', message: { type: 'PING' }, sent: 0, due: 9 }
   const frame: Frame = {
     t: 1_500_000,
+    gestureUs: 1_500_000,
     snapshot: { ...snapshot, nodes: { ...snapshot.nodes, n1: leader }, flights: new Map([[1, flight]]) },
     faults,
     speed: 1,

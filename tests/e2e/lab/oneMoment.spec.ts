@@ -98,6 +98,21 @@ test('a “what if?” shows a node that its story has not introduced only once 
   await expect(page.getByRole('button', { name: /^Monitor\b/ })).toBeVisible()
 })
 
+test('an ending waits for the simulation, however soon the user goes to the end', async ({ page }) => {
+  await page.goto('./#/load-balancing?healthChecks=off&until=300s&do=crash+s2+at+290s&at=0s')
+  const playback = labOf(page).playback
+  await expect(playback).toBeVisible()
+  const endings = await page.evaluateHandle(() => {
+    const seen = new Set<string>()
+    const read = () => seen.add(document.querySelector('[data-conclusion] p')?.textContent ?? '')
+    new MutationObserver(read).observe(document.body, { subtree: true, childList: true, characterData: true })
+    return seen
+  })
+  await page.keyboard.press('End')
+  await expect(page.locator('[data-conclusion]')).toContainText('sent a request to Server 2')
+  expect(await endings.evaluate((seen) => [...seen].filter(Boolean))).toHaveLength(1)
+})
+
 test('claims that hold get no tick while orders are being lost', async ({ page }) => {
   const lab = await visit(page, '#/async-messaging?situation=away-at-once&at=8s')
   await expect(lab.drawing.getByText(/^\d+ lost$/)).toBeVisible()

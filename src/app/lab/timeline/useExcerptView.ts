@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { usePlayback } from '../../../session/playback/playback.ts'
+import { playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { openExcerpt } from '../../../session/playback/presentation.ts'
 import { useSession } from '../../../session/store.ts'
 import type { TimeRange } from '../../../view/timeline/timeScale.ts'
@@ -12,7 +12,8 @@ export function useExcerptView(untilUs: number): TimeRange {
   const opening = useSession((session) => session.opening)
   const { fromUs = 0, toUs = untilUs } = opening.excerpt ?? {}
   const isEdited = useSession((session) => !openExcerpt(session))
-  const isBefore = usePlayback(({ playheadUs }) => playheadUs < fromUs)
+  // The frames are also before the excerpt while its start is being simulated.
+  const isBefore = usePlayback(() => playhead() < fromUs)
   const isAfter = usePlayback(({ playheadUs }) => playheadUs > toUs) || isEdited
   const [left, setLeft] = useState({ opening, start: isBefore, end: isAfter })
   if (left.opening !== opening) setLeft({ opening, start: isBefore, end: isAfter })

@@ -91,7 +91,11 @@ export function partitionSentence({ groups }: Extract<Intervention, { kind: 'par
 
 export const NORMAL_TRAFFIC = { en: 'Traffic is back to normal.', fr: 'Le trafic revient à la normale.' }
 
-export function trafficSentence({ first, factor }: Extract<Intervention, { kind: 'traffic' }>): LocalizedText {
+/** A ramp that was cut short ends on a factor with six decimals. Words give three. */
+export const roundFactor = (factor: number): number => Math.round(factor * 1000) / 1000
+
+export function trafficSentence(line: Extract<Intervention, { kind: 'traffic' }>): LocalizedText {
+  const [first, factor] = [line.first, roundFactor(line.factor)]
   if (first === undefined && factor < 0.1) return { en: 'Traffic almost stops.', fr: 'Le trafic devient presque nul.' }
   if (first === undefined && factor === 1) return NORMAL_TRAFFIC
   // It may follow a higher or a lower rate, so it names no direction.

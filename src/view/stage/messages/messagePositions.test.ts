@@ -45,6 +45,7 @@ function createFrame(
 ): Frame {
   return {
     t,
+    gestureUs: t,
     snapshot: {
       ...initialSnapshot(['n1', 'n2']),
       flights: new Map(flights.map((inFlight) => [inFlight.id, inFlight])),

@@ -26,6 +26,7 @@ function trailIds(events: readonly TraceEvent[], t: number, speed = 1): readonly
   const pace = createConstantPace(speed)
   const frame: Frame = {
     t,
+    gestureUs: t,
     snapshot,
     faults: faultsAt([], t),
     speed,

@@ -1,8 +1,10 @@
 // Builds the text shown for nodes and links: state labels, tags for the active faults, and accessible names.
+
 import type { FaultTag } from '../../../drawing/moment.ts'
 import type { LinkSelector } from '../../../sim/intervention.ts'
 import { type Faults, selectsLink } from '../../../sim/interventions/activeFaults.ts'
 import { nodeOfLinks, senderOfLinks } from '../../../sim/interventions/nodeLinks.ts'
+import { roundFactor } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { Language } from '../../../text/localizedText.ts'
@@ -86,7 +88,7 @@ export function globalFaultTags(faults: Faults, texts: StageTexts): FaultTag[] {
   const allLinkTags = networkFaultTags(faults, selectsAllLinks, texts)
   const tags = allLinkTags.map(({ icon, text }) => ({ icon, text: texts.onAllLinks(text) }))
   const { traffic, ramp } = faults
-  if (ramp) return [...tags, { icon: 'traffic', text: texts.trafficChanges(ramp.first, ramp.factor) }]
+  if (ramp) return [...tags, { icon: 'traffic', text: texts.trafficChanges(ramp.first, roundFactor(ramp.factor)) }]
   return traffic === 1 ? tags : [...tags, { icon: 'traffic', text: texts.traffic(traffic) }]
 }
 

@@ -5,7 +5,9 @@ import { findChallenge } from '../../../../pattern-api/challenge.ts'
 import type { Pattern } from '../../../../pattern-api/definePattern.ts'
 import { addedInterventions } from '../../../../runs/judging/challengeRules.ts'
 import { addInterventions, validateEdit } from '../../../../session/edits.ts'
+import { withRoomForGesture } from '../../../../session/extendRun.ts'
 import type { Side } from '../../../../session/side.ts'
+import { startTime } from '../../../../sim/intervention.ts'
 import { shownKindOf } from '../../../../sim/interventions/nodeLinks.ts'
 import type { Topology } from '../../../../sim/model.ts'
 import type { Run } from '../../../../sim/run.ts'
@@ -101,9 +103,10 @@ function isAllowed(action: StageAction, { run, pattern }: MenuContext): boolean 
 }
 
 function isPossible(action: StageAction, { run, pattern }: MenuContext): boolean {
-  if (action.type !== 'intervene') return true
   // Any further line follows from the first, and the run is extended for it.
-  return 'run' in validateEdit(run, addInterventions(...action.interventions.slice(0, 1))(run), pattern)
+  const [line] = action.type === 'intervene' ? action.interventions : []
+  if (!line) return true
+  return 'run' in validateEdit(run, withRoomForGesture(startTime(line), addInterventions(line)(run), pattern), pattern)
 }
 
 export function inspectItem(target: Selection, title: string, { m, inspect }: MenuContext): StageItem | null {

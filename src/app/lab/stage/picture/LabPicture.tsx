@@ -2,7 +2,6 @@
 
 import { useState } from 'react'
 import type { Picture, PictureField } from '../../../../drawing/picture.ts'
-import { usePlayback } from '../../../../session/playback/playback.ts'
 import { openSide } from '../../../../session/side.ts'
 import { useSession } from '../../../../session/store.ts'
 import { nodeNamer } from '../../../../text/nodeNames.ts'
@@ -37,12 +36,9 @@ const BUTTON_ACTIONS: ButtonActions = {
 
 function typeInField({ interventions }: PictureField, edit: TextEdit): boolean {
   const { run, showToast } = useSession.getState()
-  const at = interventionTime()
-  const result = interventions(edit, at)
+  const result = interventions(edit, interventionTime())
   if ('en' in result) showToast(result)
   else performAction({ type: 'intervene', interventions: result })
-  // A paused playhead can be just short of a whole µs, and would then not show the keystroke.
-  if (!usePlayback.getState().playing) usePlayback.getState().seek(at)
   return useSession.getState().run !== run
 }
 
