@@ -153,9 +153,7 @@ test('a message’s chart tells a timeout, a redelivery and an ack that comes to
   const told = dialog.locator('[aria-live]')
   await expect(dialog).toHaveAccessibleName('Message 1')
   await next.click()
-  await expect(told).toContainText(/the others → visible.*the visibility timeout expires$/)
-  await next.click()
-  await expect(told).toContainText(/visible → delivered, hidden.*to a worker$/)
+  await expect(told).toContainText(/the others → visible → delivered, hidden.*timeout expires · .*to a worker$/)
   await next.click()
   await expect(told).toContainText(/is ignored\s*on an acknowledgement from Worker 1$/)
   await expect(taken).toHaveText(/^an ack/)
@@ -220,6 +218,35 @@ test('a picked saga stays through an edit and another selection, until the user�
   await page.getByRole('button', { name: 'Place an order' }).click()
   await lab.seek(1.09)
   await expect(figure).toHaveAccessibleName('Saga #23')
+})
+
+test('a bank’s pick ends with the user’s next transfer, and a commit that is sent again is not followed', async ({
+  page,
+}) => {
+  const lab = labOf(page)
+  await lab.open('#/two-phase-commit?situation=commit-then-block&at=700ms')
+  const figure = lab.inspector.getByRole('figure').first()
+  await lab.node('coordinator').press('r')
+  await expect(page).toHaveURL(/restart/)
+  await lab.seek(1.4)
+  await lab.node('coordinator').press('Enter')
+  await expect(figure).toHaveAccessibleName(/t2$/)
+
+  await lab.node('p1').press('Enter')
+  await figure.getByRole('combobox', { name: 'Follow' }).selectOption('1')
+  await page.getByRole('button', { name: 'Transfer money', exact: true }).click()
+  await lab.pause()
+  await lab.seek(2.5)
+  await expect(figure).toHaveAccessibleName(/t101$/)
+})
+
+test('without keys, the service’s own chart comes first, and says why there is no other', async ({ page }) => {
+  const lab = labOf(page)
+  await lab.open('#/idempotence?key=off&at=1s')
+  await lab.node('service').press('Enter')
+  await lab.showStatechart()
+  await expect(lab.inspector.getByRole('figure')).toHaveAccessibleName('Statechart of the service')
+  await expect(lab.inspector).toContainText('The requests have no key.')
 })
 
 test('a consumer’s inspector has the chart of its own group', async ({ page }) => {

@@ -164,17 +164,43 @@ test('a consumer’s menu opens the chart of its group, whose controller is not 
 
 const FENCING = 'split-brain?story=leader-who-overslept&step=fencing-token'
 
-test('two transitions of one instant each get their step, in both directions', async ({ page }) => {
-  const { told, current } = await projectChart(page, FENCING, /^Server A, /)
-  await expect(told).toContainText('fenced off → follower')
+test('the transitions of one instant are one step, which lights and names their whole path', async ({ page }) => {
+  const { chart, told, current } = await projectChart(page, FENCING, /^Server A, /)
+  const path = 'leader → fenced off → follower'
+  await expect(told).toContainText(path)
   await page.keyboard.press('ArrowLeft')
-  for (const key of ['ArrowLeft', 'ArrowRight']) {
-    await page.keyboard.press(key)
-    await expect(told).toContainText('leader → fenced off')
-    await expect(current).toHaveAccessibleName(/^fenced/)
-    await page.keyboard.press(key)
-    await expect(current).toHaveAccessibleName(key === 'ArrowLeft' ? /^leader/ : /^(?!fenced|leader)/)
-  }
+  await expect(told).toContainText(path)
+  await page.keyboard.press('ArrowLeft')
+  await expect(told).not.toContainText('fenced')
+  await page.keyboard.press('ArrowRight')
+  await expect(told).toContainText(path)
+  await expect(current).toHaveAccessibleName(/^follower/)
+  await expect(chart.locator('[data-label][data-highlighted=true]')).toHaveCount(2)
+})
+
+test('a crash at the instant of the commit keeps the decision', async ({ page }) => {
+  const { told, current, node, choose } = slideOf(page)
+  const coordinator = node(/^Coordinator, /)
+  await startWhatIf(page, 'two-phase-commit?story=all-or-nothing&step=prepare')
+  await choose(coordinator, STATECHART)
+  await expect(async () => {
+    await page.keyboard.press('PageDown')
+    expect(await told.textContent()).toContain('→ committing')
+  }).toPass()
+  await choose(coordinator, /^Crash/)
+  await expect(told).toContainText('committing → crashed')
+  await choose(coordinator, /^Restart/)
+  await expect(current).toHaveAccessibleName(/^committing/)
+})
+
+test('a proposer’s chart gives its ballot and its counts', async ({ page }) => {
+  const { told, node, choose } = await projectRun(page, 'paxos?situation=two-proposals&at=300ms')
+  await choose(node(/^Proposer 1, /), STATECHART)
+  await expect(told.getByRole('listitem')).toHaveText([
+    'ballot 11',
+    'promises: 2 of 2 needed',
+    'acceptances: 2 of 2 needed',
+  ])
 })
 
 test('of two runs, only the one that has the chart stays on screen', async ({ page }) => {
@@ -189,16 +215,16 @@ test('of two runs, only the one that has the chart stays on screen', async ({ pa
 
 test('the speaker window shows a projected chart, which has no code, and steps through it', async ({ page }) => {
   const { chart, told } = await projectChart(page, FENCING, /^Server A, /)
-  await expect(told).toContainText('fenced off → follower')
+  await expect(told).toContainText('leader → fenced off → follower')
   await expect(chart).not.toContainText(/\[|All transitions/)
   const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')])
   await expect(speaker.getByRole('heading', { level: 1 })).toBeVisible()
   await speaker.keyboard.press('ArrowLeft')
   await speaker.getByRole('button', { name: 'Back' }).click()
-  await expect(told).toContainText('leader → fenced off')
-  await expect(speaker.frameLocator('iframe').locator('body')).toContainText('leader → fenced off')
+  await expect(told).not.toContainText('fenced')
   await speaker.getByRole('button', { name: 'Next' }).click()
-  await expect(told).toContainText('fenced off → follower')
+  await expect(told).toContainText('leader → fenced off → follower')
+  await expect(speaker.frameLocator('iframe').locator('body')).toContainText('leader → fenced off → follower')
 })
 
 test('a chart that opens under the pointer fades no arrow until the pointer moves', async ({ page }) => {

@@ -23,6 +23,7 @@ const en = {
   previousTransition: 'Previous transition',
   nextTransition: 'Next transition',
   change: (before: string, after: string) => `${before} → ${after}`,
+  thenSeparator: ', then ',
   startsIn: (state: string) => `starts as “${state}”`,
   staysIn: (state: string) => `stays “${state}”`,
   notes: {
@@ -109,6 +110,7 @@ const fr: DetailTexts = {
   previousTransition: 'Transition précédente',
   nextTransition: 'Transition suivante',
   change: (before, after) => `${before} → ${after}`,
+  thenSeparator: ', puis ',
   startsIn: (state) => `commence à l’état « ${state} »`,
   staysIn: (state) => `reste à l’état « ${state} »`,
   notes: {

@@ -8,8 +8,8 @@ import { useSize } from '../../../view/useSize.ts'
 import type { LiveChart } from '../../lab/inspector/statechart/liveChart.ts'
 import { NoStateNote } from '../../lab/inspector/statechart/NoStateNote.tsx'
 import { StepButton } from '../../lab/inspector/statechart/StepButton.tsx'
+import { stepChart } from '../../lab/inspector/statechart/stepChart.ts'
 import { useDrawingProps } from '../../lab/inspector/statechart/useDrawingProps.ts'
-import { stepChart } from '../../lab/inspector/statechart/useSteps.ts'
 import { lendClicker } from './clicker.ts'
 import css from './ProjectedChart.module.css'
 import { ShrinkToFit } from './ShrinkToFit.tsx'
@@ -19,11 +19,13 @@ interface Props {
   /** The name of the node that runs the instance. */
   readonly owner?: string | undefined
   readonly title: string
+  /** Says why the node has no chart of an instance. */
+  readonly note?: string | undefined
   onWidth(width: number): void
 }
 
-export function ChartColumn({ live, owner, title, onWidth }: Props) {
-  const { chart, labeller, steps } = live
+export function ChartColumn({ live, owner, title, note, onWidth }: Props) {
+  const { chart, labeller, times } = live
   const chartProps = useDrawingProps(live)
   const playing = usePlayback((playback) => playback.playing)
   const screenRef = useRef<HTMLDivElement>(null)
@@ -35,7 +37,7 @@ export function ChartColumn({ live, owner, title, onWidth }: Props) {
   useLayoutEffect(() => {
     if (fitted) onWidth(fitted.frame.width)
   }, [fitted, onWidth])
-  useLayoutEffect(() => lendClicker((direction) => stepChart(steps, direction)), [steps])
+  useLayoutEffect(() => lendClicker((direction) => stepChart(times, direction)), [times])
   return (
     <>
       <div ref={screenRef} className={css.screen} />
@@ -52,13 +54,14 @@ export function ChartColumn({ live, owner, title, onWidth }: Props) {
         <div className={css.told} aria-live={playing ? 'off' : 'polite'} aria-atomic>
           {fitted && (
             <ShrinkToFit key={fitted.frame.height}>
+              {note && <p>{note}</p>}
               {live.caption}
               {live.isCrashed && <NoStateNote reason="crashed" />}
             </ShrinkToFit>
           )}
         </div>
-        <StepButton steps={steps} direction={-1} />
-        <StepButton steps={steps} direction={1} />
+        <StepButton times={times} direction={-1} />
+        <StepButton times={times} direction={1} />
       </div>
       <div className={css.drawing} style={{ height: fitted?.frame.height }}>
         {fitted && <Statechart {...chartProps} layout={fitted.layout} zoom={fitted.zoom} availableWidth={0} />}

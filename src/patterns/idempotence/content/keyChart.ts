@@ -4,6 +4,7 @@ import { formatEuros } from '../../../text/numbers.ts'
 import { type KeyValues, keyMachine } from '../protocol/keyMachine.ts'
 
 const MISMATCH = { en: 'same key, different request: error 422', fr: 'même clé, autre requête : erreur 422' }
+const NO_KEY = { en: 'The requests have no key.', fr: 'Les requêtes n’ont pas de clé.' }
 
 export const keyInstances: Instances = {
   title: { en: 'Key', fr: 'Clé' },
@@ -17,6 +18,7 @@ export const keyInstances: Instances = {
         : { en: answer, fr: answer }
     return [{ en: `stored response: ${en}`, fr: `réponse enregistrée : ${fr}` }]
   },
+  whyNone: ({ key }) => (key ? undefined : NO_KEY),
   causes: { request: ['add', 'set'] },
   states: {
     unknown: { title: { en: 'unknown', fr: 'inconnue' }, tone: 'neutral' },

@@ -54,3 +54,9 @@ export function indexStateChanges(node: string, chart: Statechart) {
 export function lastStateChange({ ids, changes }: StateChangeIndex, eventCount: number): StateChange | undefined {
   return changes[countBefore(ids, eventCount) - 1]
 }
+
+/** Returns a change, after the node's earlier changes of the same instant. */
+export function pathTo({ changes }: StateChangeIndex, last: StateChange): StateChange[] {
+  const end = changes.lastIndexOf(last) + 1
+  return changes.slice(changes.findLastIndex(({ t }) => t < last.t) + 1, end)
+}

@@ -1,4 +1,4 @@
-// Tells the last transition of a node's own statechart. The projector leaves out the code: its timers and guards.
+// Tells the last transitions of a node's own statechart. The projector leaves out the code: its timers and guards.
 
 import type { Role } from '../../../../pattern-api/role.ts'
 import type { ChartTransition, Statechart } from '../../../../sim/machine/statechart.ts'
@@ -12,49 +12,47 @@ import { useScreenHas } from '../../../ui/state/screenMode.ts'
 import { type DetailTexts, detailTexts } from '../detailTexts.ts'
 import type { InspectorProps } from '../props.ts'
 import { describeTrigger } from './describeTrigger.ts'
-import { TransitionLines } from './TransitionLines.tsx'
-import type { LastTransitionInfo } from './useLastTransition.ts'
+import type { InferredStep } from './inferPath.ts'
+import { type ToldStep, TransitionLines } from './TransitionLines.tsx'
 
 interface Props extends Pick<InspectorProps, 'pattern'> {
   readonly spec: NodeSpec
   readonly role: Role
   readonly chart: Statechart
   readonly labeller: Labeller
-  readonly last: LastTransitionInfo
+  readonly path: readonly InferredStep[]
 }
 
-export function LastTransition({ pattern, spec, role, chart, labeller, last }: Props) {
+export function LastTransition({ pattern, spec, role, chart, labeller, path }: Props) {
   const m = useMessages()
   const details = useTexts(detailTexts)
   const wording = useWording()
   const showsCode = !useScreenHas('slides')
-  const { stateChange, cause } = last
-  if (!stateChange) return null
-  const stateTitle = (path: string) => {
-    const state = chart.states.find((candidate) => candidate.path === path)
+  if (path.length === 0) return null
+  const stateTitle = (name: string) => {
+    const state = chart.states.find((candidate) => candidate.path === name)
     if (state) return labeller.title(state)
-    return path === 'crashed' ? m.inspector.status.crashed : stateStyleOf(pattern, spec.role, path).title[m.language]
+    return name === 'crashed' ? m.inspector.status.crashed : stateStyleOf(pattern, spec.role, name).title[m.language]
   }
-  const target = stateTitle(stateChange.state ?? 'crashed')
-  const change = stateChange.previous === null ? target : details.change(stateTitle(stateChange.previous), target)
-  const explanation = [
-    cause?.type === 'timer.fired' && !showsCode
-      ? ''
-      : describeTrigger(cause, actionsOf(spec, role), pattern.messages, wording),
-    ...(showsCode ? describeGuards(last, chart, labeller, details) : []),
-  ]
-    .filter((part) => part !== '')
-    .join(' ')
-  return (
-    <TransitionLines
-      captionOf={spec.id}
-      t={stateChange.t}
-      cause={cause}
-      change={change}
-      words={last.arrows.map(labeller.words)}
-      explanation={stateChange.reason ?? explanation}
-    />
-  )
+  const steps = path.map((step): ToldStep => {
+    const { t, previous, state, trigger, reason, arrows } = step
+    const explanation = [
+      trigger?.type === 'timer.fired' && !showsCode
+        ? ''
+        : describeTrigger(trigger, actionsOf(spec, role), pattern.messages, wording),
+      ...(showsCode ? describeGuards(step, chart, labeller, details) : []),
+    ]
+    return {
+      t,
+      cause: trigger,
+      kind: 'enters',
+      source: previous === null ? null : stateTitle(previous),
+      target: stateTitle(state ?? 'crashed'),
+      words: arrows.map(labeller.words),
+      explanation: reason ?? explanation.filter((part) => part !== '').join(' '),
+    }
+  })
+  return <TransitionLines captionOf={spec.id} path={steps} />
 }
 
 /**
@@ -62,7 +60,7 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
  * transition matches the trigger, and the guards of the eventless transitions that followed.
  */
 function describeGuards(
-  { inferred }: LastTransitionInfo,
+  { inferred }: InferredStep,
   { transitions }: Statechart,
   labeller: Labeller,
   details: DetailTexts,

@@ -19,7 +19,7 @@ export function StatechartDialog({ live, chartProps, onClose }: Props) {
   return (
     <Dialog title={live.name} width="window" onClose={onClose}>
       <div className={css.layout}>
-        <ChartPlayer steps={live.steps} />
+        <ChartPlayer times={live.times} />
         <ZoomableChart {...chartProps}>{live.isCrashed && <NoStateNote reason="crashed" />}</ZoomableChart>
         <div className={css.side}>
           {live.picker}

@@ -1,5 +1,6 @@
-// The lines under a statechart: the pattern's caption for a transition, its source and target, its time, its words and
-// its cause. On the projector, the slide's headline has the caption and the lit arrow has the words.
+// The lines under a statechart: the pattern's caption for an instant, the path that it took then, its time, its words and
+// its causes. On the projector, the slide's headline has the caption and the lit arrow has the words.
+
 import { nodeCaptionAt } from '../../../../session/playback/playback.ts'
 import type { TraceEvent } from '../../../../sim/trace.ts'
 import { formatCaption } from '../../../display/narration/formatCaption.ts'
@@ -8,30 +9,42 @@ import { useAtPlayhead } from '../../../display/playback/useFrame.ts'
 import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../../ui/state/screenMode.ts'
 import { detailTexts } from '../detailTexts.ts'
+import { describePath, type PathStep } from './describePath.ts'
 import css from './Statechart.module.css'
 
-interface Props {
-  /** The node whose caption at that instant is about this transition, or undefined if it may be about another. */
-  readonly captionOf: string | undefined
+export interface ToldStep extends PathStep {
   /** In µs. */
   readonly t: number
   readonly cause: TraceEvent | undefined
-  readonly change: string
   /** Those of each arrow that was taken. */
   readonly words: readonly string[]
   readonly explanation: string
 }
 
-export function TransitionLines({ captionOf, t, cause, change, words, explanation }: Props) {
+interface Props {
+  /** The node whose caption at that instant is about this path, or undefined if it may be about another. */
+  readonly captionOf: string | undefined
+  /** The steps of one instant. */
+  readonly path: readonly ToldStep[]
+}
+
+const joinDistinct = (texts: readonly string[]): string => [...new Set(texts)].filter((text) => text !== '').join(' · ')
+
+export function TransitionLines({ captionOf, path }: Props) {
   const isBrief = useScreenHas('slides')
   const node = isBrief ? undefined : captionOf
   const { language } = useMessages()
   const details = useTexts(detailTexts)
+  const { t = 0, cause } = path.at(-1) ?? {}
   // A write to disk can come between a trigger and the event that reveals its transition.
   const caption = useAtPlayhead(() =>
     node === undefined ? undefined : (nodeCaptionAt(node, t) ?? (cause && nodeCaptionAt(node, cause.t))),
   )
-  const told = isBrief ? '' : words.filter((text) => text !== '').join(' · ')
+  const change = describePath(path, details)
+  const told = isBrief ? '' : joinDistinct(path.flatMap(({ words }) => words))
+  // Each of many responses that arrive together is a loop, and would have its own cause.
+  const explained = path.filter(({ kind }, index) => kind !== 'stays' || index === path.length - 1)
+  const explanation = joinDistinct(explained.map((step) => step.explanation))
   return (
     <div className={css.caption} data-brief={isBrief}>
       {caption && <p className={css.sentence}>{formatCaption(caption.says, language)}</p>}

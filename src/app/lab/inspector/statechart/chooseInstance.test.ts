@@ -9,7 +9,10 @@ import { type Candidates, type Choice, chooseInstance, type Moment } from './cho
 /** Each instance starts and leaves its first state at these times. */
 const TIMES = { a: [10, 50], b: [20, 30], c: [40, 70], d: [100, 110] } as const
 
-function candidatesWith(type: 'final' | 'atomic'): Candidates {
+function candidatesWith(
+  type: 'final' | 'atomic',
+  later: readonly (readonly [number, InstanceStep])[] = [],
+): Candidates {
   const machine = createMachine({ initial: 'open', states: { open: { on: { close: 'closed' } }, closed: { type } } })
   const note = (t: number, step: InstanceStep): TraceEvent => {
     return { t, type: 'note', node: 'n1', text: '', instances: [{ t, node: 'n1', cause: undefined, step }] }
@@ -18,6 +21,7 @@ function candidatesWith(type: 'final' | 'atomic'): Candidates {
     note(start, { instance, kind: 'started', previous: null, state: 'open', transitions: [] }),
     note(end, { instance, kind: 'moved', previous: 'open', state: 'closed', transitions: [0] }),
   ])
+  events.push(...later.map(([t, step]) => note(t, step)))
   const index = indexInstances('n1', statechartOf(machine))(createTraceBuffer(events.sort((a, b) => a.t - b.t)))
   return { index, isEndless: type !== 'final' }
 }
@@ -60,4 +64,13 @@ test('follows a new request of the user’s', () => {
 
 test('instances that never end open on the last to change state, and stay', () => {
   expect(follow(candidatesWith('atomic'), playing(45), playing(60), paused(120), paused(80))).toBe('bbbb')
+})
+
+test('a finished instance that goes through its last steps again is not the one to follow', () => {
+  const again: readonly (readonly [number, InstanceStep])[] = [
+    [200, { instance: 'b', kind: 'recovered', previous: null, state: 'open', transitions: [] }],
+    [210, { instance: 'b', kind: 'moved', previous: 'open', state: 'closed', transitions: [0] }],
+  ]
+  const candidates = candidatesWith('final', again)
+  expect([205, 220].map((t) => follow(candidates, paused(t)))).toEqual(['d', 'd'])
 })

@@ -1,6 +1,7 @@
 // Decides which instance a chart shows, unless the user has picked one. It stays on one, so that a class can follow it.
+import { greatest } from 'd3-array'
 import type { InstanceId } from '../../../../sim/trace.ts'
-import { changeAt, type InstanceIndex, lastMove, listFinished, listUnfinished } from '../indexes/instances.ts'
+import { changeAt, type InstanceIndex, lastMove } from '../indexes/instances.ts'
 
 export interface Moment {
   /** The playhead, in µs. */
@@ -36,8 +37,10 @@ export function chooseInstance(candidates: Candidates, now: Moment, before?: Cho
   return { ...now, shown, isSpent: isSpent && shown === before.shown }
 }
 
-/** Before any instance has started, it returns the first that will, so that the user can step to it. */
+/** The oldest unfinished instance, or the last to finish, or else the first that will start, so that the user can step to it. */
 function findTopical({ index, isEndless }: Candidates, t: number): InstanceId | undefined {
   const lastMoved = isEndless ? lastMove(index, t)?.instance : undefined
-  return lastMoved ?? listUnfinished(index, t)[0] ?? listFinished(index, t, 1)[0] ?? index.lives[0]?.instance
+  const begun = index.lives.filter(({ start, isRepeat }) => start <= t && !isRepeat)
+  const life = begun.find(({ end }) => t < end) ?? greatest(begun.toReversed(), ({ end }) => end) ?? index.lives[0]
+  return lastMoved ?? life?.instance
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createTraceBuffer } from '../../../../sim/replay/traceBuffer.ts'
-import { findStop, indexOfStop, type Stop } from './findStop.ts'
+import { findStop } from './findStop.ts'
 
 const STOPS = [20, 30]
 const events = createTraceBuffer([0, 10, 20, 30, 40].map((t) => ({ type: 'node.crashed', node: 'n1', t })))
@@ -8,22 +8,16 @@ const events = createTraceBuffer([0, 10, 20, 30, 40].map((t) => ({ type: 'node.c
 const whole = { events, reachesEnd: true }
 
 test('steps to the nearest stop, and no further than the first and the last', () => {
-  expect([0, 20, 25, 30].map((t) => findStop(STOPS, { t }, 1, whole)?.t)).toEqual([20, 30, 30, undefined])
-  expect([20, 25, 30, 40].map((t) => findStop(STOPS, { t }, -1, whole)?.t)).toEqual([undefined, 20, 20, 30])
+  expect([0, 20, 25, 30].map((t) => findStop(STOPS, t, 1, whole))).toEqual([20, 30, 30, undefined])
+  expect([20, 25, 30, 40].map((t) => findStop(STOPS, t, -1, whole))).toEqual([undefined, 20, 20, 30])
 })
 
-test('gives each transition of an instant its step, in both directions', () => {
+test('the transitions of an instant are one step, in both directions', () => {
   const times = [10, 20, 20, 20, 30]
-  const walk = (from: Stop, direction: 1 | -1): number[] => {
-    const next = findStop(times, from, direction, whole)
-    return next ? [indexOfStop(times, next), ...walk(next, direction)] : []
-  }
-  expect(walk({ t: 0 }, 1)).toEqual([0, 1, 2, 3, 4])
-  expect(walk({ t: 40 }, -1)).toEqual([4, 3, 2, 1, 0])
-  expect([walk({ t: 20 }, -1), walk({ t: 20 }, 1)]).toEqual([[2, 1, 0], [4]])
+  expect([findStop(times, 20, -1, whole), findStop(times, 20, 1, whole)]).toEqual([10, 30])
 })
 
 test('in a long run, steps to the edges of the part that is in memory', () => {
   const part = { events: { ...events, start: 1 }, reachesEnd: false }
-  expect([findStop(STOPS, { t: 20 }, -1, part), findStop(STOPS, { t: 30 }, 1, part)]).toEqual([{ t: 9 }, { t: 40 }])
+  expect([findStop(STOPS, 20, -1, part), findStop(STOPS, 30, 1, part)]).toEqual([9, 40])
 })

@@ -23,11 +23,14 @@ interface ShownInstance {
 
 /** Returns the instance of `node` to show at the playhead. */
 export function useShownInstance(node: NodeSpec, candidates: Candidates): ShownInstance {
-  const { changes, byOperation } = candidates.index
+  const { changes, byOperation, byMessage } = candidates.index
   const { t, playing } = useFrame()
   const lastChangeOf = (id: InstanceId | undefined) => (id === undefined ? undefined : changeAt(changes.get(id), t))
-  const operation = useOwnRequest(({ followed }) => followed.operation?.id)
-  const own = operation === undefined ? undefined : lastChangeOf(byOperation.get(operation))?.instance
+  const serving = useOwnRequest(({ followed: { operation, messages } }) => {
+    const started = [...messages.keys()].flatMap((id) => byMessage.get(id) ?? [])
+    return operation && (byOperation.get(operation.id) ?? started[0])
+  })
+  const own = lastChangeOf(serving)?.instance
   const picked = usePickedInstance(node, own)
   const [before, remember] = useState<Choice>()
   const choice = picked === undefined ? chooseInstance(candidates, { t, playing, own }, before) : undefined
