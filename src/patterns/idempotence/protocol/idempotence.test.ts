@@ -1,4 +1,4 @@
-// Checks the rules of draft-ietf-httpapi-idempotency-key-header-07, §2.6 and §2.7, including simultaneous requests and
+// Checks the rules of draft-ietf-httpapi-idempotency-key-header-09, §2.6 and §2.7, including simultaneous requests and
 // a crash between the two writes.
 import { describe, expect, test } from 'vitest'
 import { statesOfInstance } from '../../../pattern-parts/testing/instances.ts'

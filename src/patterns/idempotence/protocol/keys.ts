@@ -1,6 +1,5 @@
-// How a service handles a request with an idempotency key (draft-ietf-httpapi-idempotency-key-header-07, §2.6 and
-// §2.7). The draft does not say whether 409 or 422 applies when a different request reuses a key that is in progress.
-// We use 422.
+// How a service handles a request with an idempotency key (draft-ietf-httpapi-idempotency-key-header-09, §2.6 and
+// §2.7). Another fingerprint gets 422, even while the key is in progress (§2.4).
 // Simplified: keys never expire (Stripe keeps them for at least 24 hours), and they all belong to one client.
 
 import type { Body } from '../../../pattern-parts/roles/messages.ts'
