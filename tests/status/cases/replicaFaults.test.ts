@@ -57,7 +57,7 @@ describe('leader-follower', () => {
   })
 
   test('a slow monitor is working, since no request waits for it', async () => {
-    expect((await statusOf(['delay +400ms on monitor->* from 3s']))()).toMatch(/^working: .*do not go that way/)
+    expect((await statusOf(['delay +400ms on monitor->* from 3s']))()).toMatch(/^working: .*replace a healthy leader/)
   })
 })
 

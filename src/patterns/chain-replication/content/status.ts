@@ -9,7 +9,7 @@ import { type Damage, LOST_DATA, withDamage } from '../../../pattern-parts/statu
 import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { findOffPathCut, findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
+import { findOffPathCut, findOffPathStrain, type Heartbeats } from '../../../pattern-parts/status/offPath.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
 import { describeStrain, findStrain, type Hop, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { hasSameJson } from '../../../sim/json.ts'
@@ -181,6 +181,10 @@ const FALSE_ALARM = {
   en: 'Missed heartbeats can make @master remove a healthy server.',
   fr: 'Faute de heartbeats, @master peut retirer un serveur qui fonctionne.',
 }
+const heartbeatsOf = (chain: readonly string[]): Heartbeats[] => [
+  { hops: chain.map((server): Hop => [server, 'master']), risk: FALSE_ALARM },
+  { hops: SERVERS.map((server): Hop => [server, 'master']), risk: FALSE_ALARM, isSpare: true },
+]
 const TWICE = { en: 'the head stores some writes twice', fr: 'la tête enregistre certaines écritures deux fois' }
 
 function findStrained(present: Now, variant: string, noMaster: LocalizedText | undefined): Ruling | undefined {
@@ -198,8 +202,7 @@ function findStrained(present: Now, variant: string, noMaster: LocalizedText | u
   ])
   if (strain)
     return counting(describeStrain(strain, out), findStrain(present, forwards)?.lossPercent ? NO_RESEND : undefined)
-  const hops = chain.map((server): Hop => [server, 'master'])
-  return findOffPathStrain(present, out, { hops, risk: FALSE_ALARM })
+  return findOffPathStrain(present, out, heartbeatsOf(chain))
 }
 
 function withWholeChain(present: Now, variant: string): Ruling {
@@ -230,7 +233,7 @@ function withWholeChain(present: Now, variant: string): Ruling {
       `Only @${head} is left in the chain, so one more crash would lose the data.`,
       `Il ne reste que @${head} dans la chaîne\u00a0: une panne de plus ferait perdre les données.`,
     )
-  const cut = chain.length === SERVERS.length && findOffPathCut(present)
+  const cut = chain.length === SERVERS.length && findOffPathCut(present, { heartbeats: heartbeatsOf(chain) })
   if (cut) return cut
   return say(
     'working',

@@ -197,7 +197,7 @@ function withRightBeliefs(watch: Watch): Status {
   }
   const unused = findStrain(watch, [MONITOR, ...servers])
   if (unused) return tolerating(unused.clause, ONLY_HEARTBEATS)
-  const cut = findOffPathCut(watch, ONLY_HEARTBEATS)
+  const cut = findOffPathCut(watch, { reason: ONLY_HEARTBEATS })
   if (cut) return cut
   return say(
     'working',

@@ -18,7 +18,7 @@ import {
   hasCrashSince,
   membersOf,
 } from '../../../pattern-parts/status/obstacles.ts'
-import { findOffPathCut, findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
+import { findOffPathCut, findOffPathStrain, type Heartbeats } from '../../../pattern-parts/status/offPath.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
 import { describeStrain, findStrain, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -357,6 +357,15 @@ const FALSE_ALARM = {
   en: 'Missed heartbeats can make @monitor replace a healthy leader.',
   fr: 'Faute de heartbeats, @monitor peut remplacer un leader qui fonctionne.',
 }
+const MISSED_FOLLOWER = {
+  en: 'Missed heartbeats can make @monitor consider a healthy server down.',
+  fr: 'Faute de heartbeats, @monitor peut croire en panne un serveur qui fonctionne.',
+}
+
+const heartbeatsOf = ({ leader, followers }: Cluster): Heartbeats[] => [
+  { hops: roundTrips(['monitor'], [leader]), risk: FALSE_ALARM },
+  { hops: roundTrips(['monitor'], followers), risk: MISSED_FOLLOWER, isSpare: true },
+]
 
 function findStrained(cluster: Cluster, out: LocalizedText | undefined): Ruling | undefined {
   const { leader, followers, folded } = cluster
@@ -368,7 +377,7 @@ function findStrained(cluster: Cluster, out: LocalizedText | undefined): Ruling 
   const lag = describeLag(cluster, last)
   if (onRequests) return counting(describeStrain(onRequests, out), onLog && lag && toSentence(lag))
   if (onLog) return explain({ level: 'behind', cause: describeStrain(onLog, out) }, lag && toSentence(lag))
-  return findOffPathStrain(cluster, out, { hops: roundTrips(['monitor'], [leader]), risk: FALSE_ALARM })
+  return findOffPathStrain(cluster, out, heartbeatsOf(cluster))
 }
 
 function withLeader(cluster: Cluster): Ruling {
@@ -394,6 +403,6 @@ function withLeader(cluster: Cluster): Ruling {
     const { en, fr } = joinClauses([absent, missing.length === 1 && describeLag(cluster, missing[0] as string)])
     return withLead(`and serves writes although ${en}`, `et accepte les écritures alors que ${fr}`)
   }
-  const cut = hasFailedOver ? undefined : findOffPathCut(cluster)
+  const cut = hasFailedOver ? undefined : findOffPathCut(cluster, { heartbeats: heartbeatsOf(cluster) })
   return cut ?? withLead('and every follower copies its log', 'et chaque follower copie son journal')
 }

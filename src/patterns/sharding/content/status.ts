@@ -98,7 +98,8 @@ function statusOf(present: Now, settings: ShardingSettings, hotKey: string): Rul
         fr: `Les requêtes pour ${keys} doivent l’attendre.`,
       }
   // The other shards still serve their keys.
-  return explain({ ...hindrance, level: length < total && settings.hotKey < 100 ? 'degraded' : hindrance.level }, reach)
+  const level = length < total && settings.hotKey < 100 ? 'degraded' : hindrance.level
+  return explain({ ...hindrance, level }, length > 0 ? reach : undefined)
 }
 
 const keysOn = ({ folded }: Now, shard: string) => folded.activity.places[shard]?.filter((key) => key !== null) ?? []

@@ -13,7 +13,7 @@ import {
   hasCrashSince,
   membersOf,
 } from '../../../pattern-parts/status/obstacles.ts'
-import { findOffPathCut, findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
+import { findOffPathCut, findOffPathStrain, type Heartbeats } from '../../../pattern-parts/status/offPath.ts'
 import { describeTooFew, largestGroup, majorityOf } from '../../../pattern-parts/status/quorum.ts'
 import { describeStrain, findStrain, type Hop, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -202,6 +202,14 @@ const FALSE_ALARM = {
   en: 'If its heartbeats fail, a healthy leader is replaced.',
   fr: 'Faute de heartbeats, un leader qui fonctionne est remplacé.',
 }
+const MISSED_LEASE = {
+  en: 'A follower needs this link to take over the lease.',
+  fr: 'Un follower a besoin de ce lien pour reprendre le bail.',
+}
+const MISSED_LEADER = {
+  en: 'A follower that misses heartbeats may not know who leads.',
+  fr: 'Faute de heartbeats, un follower peut ignorer qui est leader.',
+}
 
 /** The ways of a request to sell: to any server, which forwards it to the leader. */
 const requestHops = ({ servers }: Cluster, leader: string): Hop[] =>
@@ -215,15 +223,24 @@ const requestHops = ({ servers }: Cluster, leader: string): Hop[] =>
   )
 
 function findStrained(cluster: Cluster, leader: string, out: LocalizedText | undefined): Ruling | undefined {
-  const { servers, nodes, variant } = cluster
+  const { nodes } = cluster
   const hops = [...requestHops(cluster, leader), ...roundTrips([leader], ['storage', 'client'])]
   const strain = out ? findStrain(cluster, Object.keys(nodes)) : findStrain(cluster, hops)
   if (strain) {
     const isOfFollowers = !out && !findStrain(cluster, roundTrips([leader], ['storage', 'client']))
     return counting(describeStrain(strain, out), isOfFollowers ? FORWARDED : undefined)
   }
-  const voters = variant === 'manual' ? [] : variant === 'lease' ? ['lock'] : servers
-  return findOffPathStrain(cluster, undefined, { hops: roundTrips([leader], voters), risk: FALSE_ALARM })
+  return findOffPathStrain(cluster, undefined, heartbeatsOf(cluster, leader))
+}
+
+function heartbeatsOf({ servers, variant }: Cluster, leader: string): Heartbeats[] {
+  const others = servers.filter((server) => server !== leader)
+  if (variant === 'manual') return [{ hops: roundTrips([leader], others), risk: MISSED_LEADER, isSpare: true }]
+  if (variant !== 'lease') return [{ hops: roundTrips([leader], others), risk: FALSE_ALARM }]
+  return [
+    { hops: roundTrips([leader], ['lock']), risk: FALSE_ALARM },
+    { hops: roundTrips(others, ['lock']), risk: MISSED_LEASE, isSpare: true },
+  ]
 }
 
 function withSeller(cluster: Cluster, leader: string): Ruling {
@@ -279,7 +296,7 @@ function withSeller(cluster: Cluster, leader: string): Ruling {
   return (
     findRepeats(cluster, requestHops(cluster, leader), SOLD_TWICE) ??
     strained ??
-    (isNew ? undefined : findOffPathCut(cluster)) ??
+    (isNew ? undefined : findOffPathCut(cluster, { heartbeats: heartbeatsOf(cluster, leader) })) ??
     status(
       'working',
       `, with token ${token}, and the other servers forward their requests to it`,

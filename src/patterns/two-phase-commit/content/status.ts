@@ -194,7 +194,9 @@ function withEnoughBanks(present: Now, settings: TwoPhaseSettings): Ruling {
     return counting(describeStrain(strain, out), expired ? rules[expired] : waits)
   }
   if (!out)
-    return doubt ? say('behind', doubt.en, doubt.fr) : (findOffPathCut(present, THROUGH_COORDINATOR) ?? COMMITTING)
+    return doubt
+      ? say('behind', doubt.en, doubt.fr)
+      : (findOffPathCut(present, { reason: THROUGH_COORDINATOR }) ?? COMMITTING)
   const [its, ses] = missing.length > 1 ? ['their', 'leurs'] : ['its', 'ses']
   const effect = { en: `${its} new transfers abort`, fr: `${ses} nouveaux virements sont annulés` }
   if (doubt) return explain({ level: 'partly-down', cause: out, effect }, doubt)

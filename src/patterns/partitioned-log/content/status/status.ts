@@ -1,13 +1,14 @@
 // The status: whether each partition takes writes, and then whether each group reads them.
 
-import { say } from '../../../../pattern-api/say.ts'
+import { formatMs, say } from '../../../../pattern-api/say.ts'
 import type { Loss, Present, Ruling, StatusRules } from '../../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../../pattern-parts/status/absorbed.ts'
 import { findRepeats } from '../../../../pattern-parts/status/duplicates.ts'
 import { absorbingWithDisks } from '../../../../pattern-parts/status/fullDisk.ts'
-import { describeMissing, describeOut } from '../../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, describeOut, membersOf } from '../../../../pattern-parts/status/obstacles.ts'
 import { WRITES } from '../../../../pattern-parts/status/requestKinds.ts'
-import { type Hop, STRAINS } from '../../../../pattern-parts/status/strain.ts'
+import { findStrain, type Hop, roundTrips, STRAINS } from '../../../../pattern-parts/status/strain.ts'
+import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { counted, joinPhrases } from '../../../../text/sentences.ts'
 import type { LogSettings } from '../../parameters.ts'
 import { countSkipped } from '../../picture/skippedRecords.ts'
@@ -41,10 +42,10 @@ export function statusRules(settings: LogSettings): StatusRules<Decided, LogTrac
   return {
     fold: decidedFold(settings),
     examines: [...STRAINS, 'fail'],
-    absorbs: (kind, node = '', present) =>
-      kind === 'diskLose' || kind === 'diskCorrupt'
-        ? describeDisk(present, node, settings)
-        : absorbs(kind, node, present),
+    absorbs(kind, node = '', present) {
+      if (kind === 'diskLose' || kind === 'diskCorrupt') return describeDisk(present, node, settings)
+      return (kind === 'delay' && describeDelay(present, settings)) || absorbs(kind, node, present)
+    },
     findLoss: ({ folded }) => findLoss(folded, settings),
     kindOf: ({ client }) =>
       settings.producers > 1 ? { en: `writes from @${client}`, fr: `écritures de @${client}` } : WRITES,
@@ -83,6 +84,19 @@ function findLoss({ lost, skipped }: Decided, settings: LogSettings): Loss | und
       ),
   ])
   return { ...clause, count: groupsOf(settings).reduce((sum, id) => sum + countSkipped(skipped, id), lost.count) }
+}
+
+/** For a delay of the heartbeats, or of the records that a follower copies. */
+function describeDelay(present: Present<Decided, LogTrace>, settings: LogSettings): LocalizedText | undefined {
+  const [brokers, consumers] = [membersOf(present, 'broker'), membersOf(present, 'consumer')]
+  const isDelayed = (hops: readonly Hop[]) => Boolean(findStrain(present, hops)?.delayMs)
+  if (!isDelayed(roundTrips([CONTROLLER], [...brokers, ...consumers])))
+    return isDelayed(roundTrips(brokers, brokers)) ? UNHINDERED : undefined
+  const { en, fr } = formatMs(configOf(settings).sessionMs)
+  return {
+    en: `a node loses its partitions only after ${en} without heartbeats`,
+    fr: `un nœud ne perd ses partitions qu’après ${fr} sans heartbeat`,
+  }
 }
 
 /** The rules know what a broker does without its disk, but not the other nodes. */
