@@ -1,15 +1,17 @@
 // A setting drops the lines of the nodes that it removes. A difference may only come from their absence, so its answer
-// mentions them.
+// names them, and compares nothing.
+
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultIn } from '../pattern-api/faultActions.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
-import { categoryOf } from '../sim/interventionCategory.ts'
+import { categoryOf, isFault } from '../sim/interventionCategory.ts'
 import { printIntervention } from '../sim/interventions/syntax/print.ts'
+import { KIND_WORDING } from '../sim/interventions/wording/kinds.ts'
 import type { Run } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { resolveMentions } from '../text/mentions.ts'
-import { counted, joinPhrases } from '../text/sentences.ts'
+import { counted, inBoth, joinPhrases } from '../text/sentences.ts'
 
 export function findCancelledLines(original: Run, run: Run): Intervention[] {
   const changed = linesOnlyIn(run, original)
@@ -19,10 +21,18 @@ export function findCancelledLines(original: Run, run: Run): Intervention[] {
   )
 }
 
-/** Names these lines: "the story's restart of Server A", or "2 faults of the story". */
+/** Names these lines: "the story's restart of Server A", or "1 fault of the story (network partition)". */
 export function nameStoryLines(lines: readonly Intervention[], story: Run, pattern: Pattern): LocalizedText {
   const { en, fr } = countLines(lines, pattern)
-  return nameOutage(lines, story, pattern) ?? { en: `${en} of the story`, fr: `${fr} de l’histoire` }
+  const kinds = nameFaultKinds(lines)
+  const counts = { en: `${en} of the story${kinds.en}`, fr: `${fr} de l’histoire${kinds.fr}` }
+  return nameOutage(lines, story, pattern) ?? counts
+}
+
+/** Returns the kinds of the faults among these lines, in brackets after a space, or nothing if there is no fault. */
+export function nameFaultKinds(lines: readonly Intervention[]): LocalizedText {
+  const names = [...new Set(lines.filter(isFault).map(({ kind }) => KIND_WORDING[kind].name))]
+  return inBoth((lang) => (names.length > 0 ? ` (${names.map((name) => name[lang]).join(', ')})` : ''))
 }
 
 function linesOnlyIn(run: Run, other: Run): Intervention[] {

@@ -1,11 +1,13 @@
 // Sums up what a run's faults have done by an instant, from its statuses and its marks, beside those of the healthy run.
 // Times are in µs.
+
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
 import type { Status } from '../pattern-api/status.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import type { Topology } from '../sim/model.ts'
 import type { Run } from '../sim/run.ts'
+import type { CaptionReader } from './consequences.ts'
 import { faultsUntil, healthyRunOf } from './faults.ts'
 import { type ImpactKind, kindOf, type Period } from './kind.ts'
 import { createObserver, type Observation, type Observer } from './observer.ts'
@@ -26,13 +28,15 @@ export interface Difference extends Omit<Observation, 'history'> {
   readonly isAlreadyDown: boolean
 }
 
+export type Readers = Readonly<Record<'run' | 'healthy', CaptionReader>>
+
 /** Serves one run and its edited versions, which may differ in their lines and their end. */
 export interface Comparer {
   readonly pattern: Pattern
   readonly topology: Topology
   readonly observe: Observer
-  /** Returns null before the first fault. */
-  compare(run: Run, t: number): Difference | null
+  /** Returns null before the first fault. Only the first call may have `readers`, which then get both traces. */
+  compare(run: Run, t: number, readers?: Readers): Difference | null
 }
 
 export function createComparer(first: Run, pattern: Pattern): Comparer {
@@ -40,12 +44,12 @@ export function createComparer(first: Run, pattern: Pattern): Comparer {
   const observe = createObserver(first, pattern)
   const observeHealthy = createObserver(healthyRunOf(first, pattern), pattern)
 
-  function compare(run: Run, requested: number): Difference | null {
-    const { history, ...observed } = observe(run, requested)
+  function compare(run: Run, requested: number, readers?: Readers): Difference | null {
+    const { history, ...observed } = observe(run, requested, readers?.run.read)
     const faults = faultsUntil(run, pattern, observed.t)
     if (!faults[0]) return null
     const since = startTime(faults[0])
-    const usual = observeHealthy(healthyRunOf(run, pattern), observed.t)
+    const usual = observeHealthy(healthyRunOf(run, pattern), observed.t, readers?.healthy.read)
     const periods = { run: periodOf(history, since, observed.t), healthy: periodOf(usual.history, since, usual.t) }
     // Both runs have the same requests, unless their traffic differs or a client is down.
     const hasSameTraffic = faults.every(({ kind }) => kind !== 'traffic')

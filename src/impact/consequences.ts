@@ -1,4 +1,5 @@
-// Finds what the user's lines have led to: the pattern's captions that the same run lacks without them. Times are in µs.
+// Finds what faults and repairs have led to: the pattern's captions that the same run lacks without them. Times are in µs.
+
 import type { Caption } from '../pattern-api/caption.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
@@ -6,6 +7,7 @@ import { fullTrace } from '../runs/report/fullTrace.ts'
 import type { TimedLine } from '../runs/scripts/storyScript.ts'
 import type { Topology } from '../sim/model.ts'
 import type { Run } from '../sim/run.ts'
+import type { TraceEvent } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { resolveMentions } from '../text/mentions.ts'
 
@@ -14,40 +16,65 @@ export interface Consequence {
   readonly says: LocalizedText
 }
 
-type RawCaption = Caption & Consequence
+interface RawCaption extends Consequence {
+  readonly once: string | undefined
+  readonly series: string | undefined
+}
 
-/** Returns the first two new captions and the last, plus any that coincides with one of the user's lines. */
-export function findConsequences(baseline: Run, run: Run, pattern: Pattern, own: readonly TimedLine[]): Consequence[] {
-  const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
-  const known = new Set(listCaptions(baseline, pattern).map((caption) => gistOf(caption, topology)))
+/** Collects the captions of a trace that is read from its start. */
+export interface CaptionReader {
+  read(event: TraceEvent): void
+  readonly captions: readonly RawCaption[]
+}
+
+export function createCaptionReader(run: Run, pattern: Pattern): CaptionReader {
+  const { start, next } = pattern.captions(resolveSettings(pattern, run.variant, run.parameters), run.variant)
+  const captions: RawCaption[] = []
+  let state = start
+  let id = 0
+  let t = 0
+  const keep = ({ says, once, series }: Caption) => captions.push({ t, says, once, series })
+  const ignore = () => undefined
+  return {
+    captions,
+    read(event) {
+      t = event.t
+      state = next(state, event, ignore, id++, keep)
+    },
+  }
+}
+
+/** Returns the captions of `run` that `baseline` lacks, in order of time. */
+export function listConsequences(baseline: CaptionReader, run: CaptionReader, topology: Topology): Consequence[] {
+  const known = new Set(baseline.captions.map((caption) => gistOf(caption, topology)))
   const news: RawCaption[] = []
-  for (const caption of listCaptions(run, pattern)) {
+  for (const caption of run.captions) {
     const gist = gistOf(caption, topology)
     if (known.has(gist) || repeats(caption, news)) continue
     known.add(gist)
     news.push(caption)
   }
   // As on the stage, the last caption of an instant hides the others.
-  const shown = news.filter(({ t }, index) => t !== news[index + 1]?.t)
-  const surplus = shown.filter(({ t }) => !own.some((line) => line.t === t)).slice(2, -1)
-  return shown
-    .filter((caption) => !surplus.includes(caption))
+  return news
+    .filter(({ t }, index) => t !== news[index + 1]?.t)
     .map(({ t, says }) => ({ t, says: resolveMentions(says, topology) }))
 }
 
-function listCaptions(run: Run, pattern: Pattern): RawCaption[] {
-  const { start, next } = pattern.captions(resolveSettings(pattern, run.variant, run.parameters), run.variant)
-  const captions: RawCaption[] = []
-  let state = start
-  let id = 0
-  for (const event of fullTrace(run, pattern)) {
-    const keep = (caption: Caption) => captions.push({ ...caption, t: event.t })
-    state = next(state, event, () => undefined, id++, keep)
-  }
-  return captions
+/** For a “what if?”: returns the first two consequences and the last, plus any that coincides with one of the user's lines. */
+export function findConsequences(baseline: Run, run: Run, pattern: Pattern, own: readonly TimedLine[]): Consequence[] {
+  const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
+  const all = listConsequences(readCaptions(baseline, pattern), readCaptions(run, pattern), topology)
+  const surplus = all.filter(({ t }) => !own.some((line) => line.t === t)).slice(2, -1)
+  return all.filter((consequence) => !surplus.includes(consequence))
 }
 
-function repeats({ once, series }: Caption, earlier: readonly Caption[]): boolean {
+function readCaptions(run: Run, pattern: Pattern): CaptionReader {
+  const reader = createCaptionReader(run, pattern)
+  for (const event of fullTrace(run, pattern)) reader.read(event)
+  return reader
+}
+
+function repeats({ once, series }: RawCaption, earlier: readonly RawCaption[]): boolean {
   if (series !== undefined && series === earlier.at(-1)?.series) return true
   return once !== undefined && earlier.some((caption) => caption.once === once)
 }
@@ -56,7 +83,7 @@ function repeats({ once, series }: Caption, earlier: readonly Caption[]): boolea
 const TOKEN = /[a-z][\w-]*|\d+(?:[.,]\d+)*(?:\s(?:µs|ms|s|min)\b)?/gi
 
 /** Returns a caption's words without their numbers and plurals. A node keeps its number. */
-function gistOf({ says }: Caption, { nodes }: Topology): string {
+function gistOf({ says }: RawCaption, { nodes }: Topology): string {
   return says.en.replace(TOKEN, (token) =>
     nodes.some(({ id }) => id === token) ? token : token.replace(/\d.*|s$/, ''),
   )

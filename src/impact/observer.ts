@@ -1,5 +1,6 @@
 // Simulates a run outside the page, as far as it is asked to, and keeps its history. Like the page's own simulation, it
 // resumes from a checkpoint when the run is edited.
+
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
 import { SEGMENT_SIZE } from '../sim/limits.ts'
@@ -7,6 +8,7 @@ import type { NodeSnapshot } from '../sim/replay/nodeSnapshot.ts'
 import { createRecording } from '../sim/replay/recording.ts'
 import type { Run } from '../sim/run.ts'
 import { type ClaimVerdict, createSimulation } from '../sim/simulation.ts'
+import type { TraceEvent } from '../sim/trace.ts'
 import { createStatusHistory, type StatusHistory } from './status/statusHistory.ts'
 
 export interface Observation {
@@ -26,8 +28,11 @@ export interface Observation {
   lastNodes(): NodeSnapshot[]
 }
 
-/** Every run that it is given must differ from the first only in its lines and its end. `t` is in µs. */
-export type Observer = (run: Run, t: number) => Observation
+/**
+ * Every run that it is given must differ from the first only in its lines and its end. `t` is in µs. `read` gets the events
+ * that this call simulates, which is all of them the first time.
+ */
+export type Observer = (run: Run, t: number, read?: (event: TraceEvent) => void) => Observation
 
 const BATCH_SIZE = 4096
 const BUFFERED_EVENTS = 4 * SEGMENT_SIZE
@@ -50,14 +55,16 @@ export function createObserver(first: Run, pattern: Pattern): Observer {
     if (recording.events.length < simulation.start) simulation.rewind(recording.events.length)
   }
 
-  return (run, t) => {
+  return (run, t, read) => {
     if (run !== current) edit(run)
     const end = Math.min(t, run.until)
     for (let isReached = false; !isReached;) {
       const { done } = simulation.advance(end, BATCH_SIZE)
       const { trace, start } = simulation
       const from = recording.events.length
-      recording.append(from, trace.slice(from - start))
+      const events = trace.slice(from - start)
+      recording.append(from, events)
+      if (read) for (const event of events) read(event)
       simulation.discardTrace()
       history.extend(simulation.now)
       isReached = done || simulation.now >= end

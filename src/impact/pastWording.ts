@@ -1,16 +1,17 @@
 // Tells what a run's faults have done, for the command line and the library. Times are in µs.
 import type { Pattern } from '../pattern-api/definePattern.ts'
-import { describeFaultAction, isFaultIn } from '../pattern-api/faultActions.ts'
+import { isFaultIn } from '../pattern-api/faultActions.ts'
+import { narrateFault, narrateFaultEnd } from '../pattern-api/narrateFault.ts'
 import { isServing, type Status } from '../pattern-api/status.ts'
 import { categoryOf } from '../sim/interventionCategory.ts'
+import { isActive } from '../sim/interventions/activeFaults.ts'
 import { type Boundary, boundariesOf } from '../sim/interventions/boundaries.ts'
-import { renameNodes } from '../sim/interventions/renameNodes.ts'
-import { type FaultOrRepair, wordingOfKind } from '../sim/interventions/wording/kinds.ts'
+import { endingOf } from '../sim/interventions/wording/describeFault.ts'
+import type { NodeSpec } from '../sim/model.ts'
 import type { Run } from '../sim/run.ts'
 import { formatDuration } from '../text/durations.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
-import { mention } from '../text/mentions.ts'
-import { counted, joinPhrases, joinSentences, toSentence } from '../text/sentences.ts'
+import { counted, joinPhrases, joinSentences } from '../text/sentences.ts'
 import type { Difference } from './comparer.ts'
 import type { ImpactKind } from './kind.ts'
 import { countAll, type RequestSummary } from './requestSummary.ts'
@@ -72,19 +73,23 @@ function describeLatency({ fastest, median, slowest }: RequestSummary): Localize
     : { en: ` (median ${usual.en}, slowest ${most.en})`, fr: ` (médiane ${usual.fr}, maximum ${most.fr})` }
 }
 
-/** The latest start or end of a fault by `t`, as a sentence with mentions. Null until there are two such instants. */
-export function describeLatestAction(run: Run, pattern: Pattern, t: number): LocalizedText | null {
+/** The latest start or end of a fault by `t`, in sentences. Null until there are two such instants. */
+export function describeLatestAction(
+  run: Run,
+  pattern: Pattern,
+  nodes: readonly NodeSpec[],
+  t: number,
+): LocalizedText | null {
   const lines = run.interventions.filter((line) => isFaultIn(pattern, line) || categoryOf(line) === 'repair')
-  const actions = boundariesOf(lines).filter(({ at }) => at <= t)
+  // Of several faults on the same thing, only the last to end brings it back to normal.
+  const isOutlasted = ({ at, edge, intervention }: Boundary) =>
+    edge === 'end' && lines.some((line) => isActive(line, at, lines) && endingOf(line) === endingOf(intervention))
+  const actions = boundariesOf(lines).filter((boundary) => boundary.at <= t && !isOutlasted(boundary))
   const latest = actions.filter(({ at }) => at === actions.at(-1)?.at)
   if (latest.length === actions.length) return null
-  return joinSentences(latest.map((action) => describeAction(action, pattern)))
-}
-
-function describeAction({ edge, intervention }: Boundary, pattern: Pattern): LocalizedText {
-  const own = describeFaultAction(intervention, pattern)
-  if (own) return own
-  const named = renameNodes(intervention, mention) as FaultOrRepair
-  const label = wordingOfKind(named).label(named)
-  return toSentence(edge === 'start' ? label : { en: `${label.en}: ended`, fr: `${label.fr}\u00a0: fin` })
+  return joinSentences(
+    latest.map(({ at, edge, intervention }) =>
+      edge === 'start' ? narrateFault(intervention, pattern, nodes) : narrateFaultEnd(intervention, at, nodes),
+    ),
+  )
 }

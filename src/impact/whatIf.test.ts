@@ -196,7 +196,17 @@ test.each<[what: string, story: string, step: number | string, change: Change, s
 
 test('the sentence names the story’s lines on a node that a setting removes', async () => {
   const { says } = await tryWhatIf('consensus/how-raft-works', 10, { parameters: { nodes: 3 } })
-  expect(says.en).toMatch(/\. Your change cancels 4\sfaults and 2\srepairs of the story\.$/)
+  expect(says.en).toMatch(/\. Your change cancels 4\sfaults and 2\srepairs of the story \(link delay, crash\)\.$/)
+})
+
+test('a setting that drops a fault gets no credit for its absence', async () => {
+  const { says, baseline } = await tryWhatIf('leader-election/one-leader-or-two', 'two-leaders', {
+    parameters: { nodes: 4 },
+  })
+  expect(says.en.replace(/\s/g, ' ')).toBe(
+    'n2 is the leader, and all 4 nodes are running. Your change cancels 1 fault of the story (network partition).',
+  )
+  expect(baseline).toBeUndefined()
 })
 
 test('only a violation that the sentence names can be explained', async () => {

@@ -16,13 +16,13 @@ import {
 import { accountIn } from '../runs/why/account.ts'
 import { quote } from '../runs/why/texts.ts'
 import type { Claim } from '../sim/claim.ts'
-import { startTime } from '../sim/intervention.ts'
+import { type Intervention, startTime } from '../sim/intervention.ts'
 import type { Run } from '../sim/run.ts'
 import { formatDuration } from '../text/durations.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { joinSentences, toSentence } from '../text/sentences.ts'
 import { type ComparedEnds, compareEnds, isSameStatus } from './baselineEnd.ts'
-import { countLines, findCancelledLines, nameStoryLines } from './cancelledLines.ts'
+import { countLines, findCancelledLines, nameFaultKinds, nameStoryLines } from './cancelledLines.ts'
 import { type Consequence, findConsequences } from './consequences.ts'
 import { createObserver } from './observer.ts'
 import { summarizeRequests } from './requestSummary.ts'
@@ -104,22 +104,38 @@ export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOu
     return { ...outcome, baseline: { ...answer.baseline, hasStoppedScript: true } }
   }
   const before = playAsLong(story)
+  const cancelled = findCancelledLines(story, run)
+  if (cancelled.length > 0) return { ...answerCancelling(before, after, pattern, cancelled), until }
   const headline = answerChange(before, after, pattern)
   const unguaranteed = findEndedViolation(before, after)?.unguaranteed?.id
   const ends = compareEnds(before.status, after.status, YOUR_CHANGE)
-  const answer = headline.isIdle ? headline : { ...headline, ...ends, unguaranteed }
-  const cancelled = findCancelledLines(story, run)
-  if (cancelled.length === 0) return { ...answer, until }
-  const { en, fr } = nameStoryLines(cancelled, story, pattern)
+  return { ...(headline.isIdle ? headline : { ...headline, ...ends, unguaranteed }), until }
+}
+
+/** Answers a change that has dropped some of the story's lines. It compares nothing, since their absence would get no credit. */
+function answerCancelling(before: Played, after: Played, pattern: Pattern, cancelled: readonly Intervention[]): Answer {
+  const { en, fr } = nameStoryLines(cancelled, before.run, pattern)
   const note = { en: `Your change cancels ${en}.`, fr: `Votre modification annule ${fr}.` }
-  return { ...answer, until, says: joinSentences([answer.says, note]) }
+  const claim = findNewViolation(before, after)?.claim ?? after.violated[0]
+  return claim
+    ? { says: joinSentences([tellViolation(claim, after.run, pattern), note]), claim: claim.id }
+    : { says: joinSentences([after.status.says, note]), tellsStatus: true }
 }
 
 /** Returns one short sentence on what a setting has changed. `setting` names the edit: "100 ms instead of 800 ms". */
 export function describeNewSetting(original: Run, run: Run, pattern: Pattern, setting: LocalizedText): WhatIfOutcome {
+  const { until } = run
+  const cancelled = findCancelledLines(original, run)
+  if (cancelled.length > 0) {
+    const [count, kinds] = [countLines(cancelled, pattern), nameFaultKinds(cancelled)]
+    const says = {
+      en: `This setting cancels ${count.en}${kinds.en}, so the two runs cannot be compared.`,
+      fr: `Ce réglage annule ${count.fr}${kinds.fr}\u00a0: les deux exécutions ne sont donc pas comparables.`,
+    }
+    return { says, until }
+  }
   const after = play(run, pattern)
   const before = play({ ...original, until: after.t }, pattern)
-  const { until } = run
   const [main, other] = pickDifferences(before, after)
   if (!main) {
     if (!haveSameMessages(before.run, run, pattern)) return { says: RUN_CHANGES, until }
@@ -127,10 +143,7 @@ export function describeNewSetting(original: Run, run: Run, pattern: Pattern, se
     const says = { en: `No message changes up to ${en}.`, fr: `Aucun message ne change jusqu’à ${fr}.` }
     return { says, until, isIdle: true }
   }
-  const cancelled = findCancelledLines(original, run)
-  const { en, fr } = countLines(cancelled, pattern)
-  const cancelling = { en: `${setting.en}, which cancels ${en}`, fr: `${setting.fr}, ce qui annule ${fr}` }
-  return { says: withChange(cancelled.length > 0 ? cancelling : setting, main, other), until }
+  return { says: withChange(setting, main, other), until }
 }
 
 function haveSameSettings(story: Run, run: Run, pattern: Pattern): boolean {

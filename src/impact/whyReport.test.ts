@@ -147,3 +147,45 @@ test('requests are only said to take one time if they all do', async () => {
   expect(impact?.says.en).toMatch(/Without the faults, 26\srequests succeeded \(in 400\sms to 800\sms\)/)
   expect(impact?.says.fr).toMatch(/\(entre 400\sms et 800\sms\)/)
 })
+
+const plain = (text = '') => text.replace(/\s/g, ' ')
+
+test('a failover that changes no level is among the consequences', async () => {
+  const { impact } = await createWhyReport(
+    ...(await runOf('leader-follower', ['delay +3s on leader->monitor from 5s'], 10)),
+  )
+  expect(impact?.changes).toEqual([])
+  expect(impact?.consequences.map(({ at, says }) => `${Math.floor(at)} ${says.en}`)).toEqual([
+    '7001 The monitor cannot find a working leader, so it starts a failover.',
+    '7042 Server B is promoted to leader. It has every acknowledged write.',
+  ])
+})
+
+test('a consequence that a violation’s steps tell is left out', async () => {
+  const lines = ['cut leader->f1 from 3s', 'cut leader->f2 from 3s', 'crash leader at 4s']
+  const { impact, violations } = await createWhyReport(...(await runOf('leader-follower', lines, 8)))
+  expect(violations[0]?.steps.at(-1)?.says.en).toContain('Server B becomes the leader')
+  expect(impact?.consequences.map(({ says }) => says.en)).toEqual([
+    expect.stringContaining('Server A crashes'),
+    expect.stringContaining('starts a failover'),
+  ])
+})
+
+test('the latest action is told in a sentence', async () => {
+  const impact = await reportImpact(...(await runOf('split-brain', ['cut n1--lock from 5s to 9s'], 12)))
+  expect(plain(impact?.latest?.says.fr)).toMatch(/^Le lien entre le serveur A et le service de verrous /)
+  expect(plain(impact?.latest?.says.en)).toMatch(/^The link between Server A and the lock service /)
+})
+
+test('a link is not back to normal while another fault is on it', async () => {
+  const lines = ['delay +1ms on n1--lock from 2s', 'drop 1% on n1--lock from 3s to 4s']
+  const impact = await reportImpact(...(await runOf('split-brain', lines, 6)))
+  expect(impact?.latest?.says.en).not.toContain('normal')
+})
+
+test('a shard without keys is not said to hold up any', async () => {
+  const impact = await reportImpact(
+    ...(await runOf('sharding', ['do shard5 join at 2s', 'slow shard5 x10 from 1s'], 3)),
+  )
+  expect(impact?.changes.map(({ says }) => says.en)).toEqual(['Shard 5 is 10 times slower.'])
+})

@@ -1,14 +1,16 @@
 // What `why --json` prints and the library's `why` returns: the impact of a run's faults, then each of its violations.
+
 import type { Pattern } from '../pattern-api/definePattern.ts'
+import { resolveSettings } from '../pattern-api/settings.ts'
 import type { Level, Status } from '../pattern-api/status.ts'
 import { writeLink } from '../runs/links/link.ts'
 import { reportViolations, type Violations } from '../runs/why/violationReport.ts'
 import type { Run } from '../sim/run.ts'
 import { US_PER_MS } from '../sim/time.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
-import { resolveMentions } from '../text/mentions.ts'
 import { joinSentences } from '../text/sentences.ts'
-import { type Comparer, createComparer } from './comparer.ts'
+import { type Comparer, createComparer, type Readers } from './comparer.ts'
+import { createCaptionReader, listConsequences } from './consequences.ts'
 import { faultsUntil, healthyRunOf } from './faults.ts'
 import { type ImpactKind, isOngoing } from './kind.ts'
 import { findNextStep, type NextStep } from './nextStep.ts'
@@ -40,6 +42,8 @@ export interface ImpactReport {
   readonly status: StatusReport
   /** Each change of level since the first fault. `at` is in ms. */
   readonly changes: readonly (StatusReport & { readonly at: number })[]
+  /** The pattern's captions that the run without faults lacks, such as a failover, unless a violation's steps tell them. */
+  readonly consequences: readonly { readonly at: number; readonly says: LocalizedText }[]
   /** From the second action on: the latest action, and the status now. */
   readonly latest: { readonly says: LocalizedText } | null
   /** The status at the end, what became of the requests, and what to try next. */
@@ -54,14 +58,36 @@ export interface ImpactReport {
   }
 }
 
+/** What `run` prints too. */
+export type Impact = Omit<ImpactReport, 'consequences'>
+
 export async function createWhyReport(run: Run, pattern: Pattern): Promise<Why> {
+  const readers = { run: createCaptionReader(run, pattern), healthy: createCaptionReader(run, pattern) }
   // Everything starts at once, because the library's time limit on a program only covers what happens before the first await.
   const own = faultsUntil(run, pattern, run.until).length === 0 ? reportStatus(run, pattern) : undefined
   const [impact, violations] = await Promise.all([
-    reportImpact(run, pattern, findNextStep),
+    reportImpact(run, pattern, findNextStep, readers),
     reportViolations(run, pattern),
   ])
-  return { faultlineWhy: 1, status: own ?? impact?.status ?? reportStatus(run, pattern), impact, ...violations }
+  return {
+    faultlineWhy: 1,
+    status: own ?? impact?.status ?? reportStatus(run, pattern),
+    impact: impact && { ...impact, consequences: reportConsequences(run, pattern, readers, violations) },
+    ...violations,
+  }
+}
+
+function reportConsequences(
+  run: Run,
+  pattern: Pattern,
+  readers: Readers,
+  { violations }: Violations,
+): ImpactReport['consequences'] {
+  const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
+  const steps = violations.flatMap((violation) => violation.steps)
+  return listConsequences(readers.healthy, readers.run, topology)
+    .map(({ t, says }) => ({ at: t / US_PER_MS, says }))
+    .filter(({ at }) => !steps.some((step) => step.at === at && !step.note))
 }
 
 function reportStatus(run: Run, pattern: Pattern): StatusReport {
@@ -75,16 +101,17 @@ export async function reportImpact(
   run: Run,
   pattern: Pattern,
   findStep?: (comparer: Comparer, run: Run, t: number) => Promise<NextStep | null>,
-): Promise<ImpactReport | null> {
+  readers?: Readers,
+): Promise<Impact | null> {
   if (faultsUntil(run, pattern, run.until).length === 0) return null
   const comparer = createComparer(run, pattern)
-  const difference = comparer.compare(run, run.until)
+  const difference = comparer.compare(run, run.until, readers)
   if (!difference) return null
   // A system can be stopped for a while without any message finding out. Comparing the traces is slow, so it comes last.
   const isAsUsual = !isOngoing(difference.kind) && difference.run.requests.median === difference.healthy.requests.median
   const kind = isAsUsual && haveSameMessages(run, healthyRunOf(run, pattern), pattern) ? 'untouched' : difference.kind
   const { level, says } = difference.run.status
-  const action = describeLatestAction(run, pattern, difference.t)
+  const action = describeLatestAction(run, pattern, comparer.topology.nodes, difference.t)
   const step = await findStep?.(comparer, run, run.until)
   const next = step && {
     kind: step.kind,
@@ -101,7 +128,7 @@ export async function reportImpact(
       level: change.level,
       says: change.says,
     })),
-    latest: action && { says: joinSentences([resolveMentions(action, comparer.topology), says]) },
+    latest: action && { says: joinSentences([action, says]) },
     says: joinSentences([says, past.en !== '' && past, step?.says]),
     ...(next && { next }),
   }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { healthyRunOf } from '../../src/impact/faults.ts'
 import { isOngoing } from '../../src/impact/kind.ts'
-import { type ImpactReport, reportImpact } from '../../src/impact/whyReport.ts'
+import { type Impact, reportImpact } from '../../src/impact/whyReport.ts'
 import type { Pattern, Situation } from '../../src/pattern-api/definePattern.ts'
 import { defaultRun, situationRun } from '../../src/pattern-api/initialRuns.ts'
 import { resolveSettings } from '../../src/pattern-api/settings.ts'
@@ -36,7 +36,7 @@ export function testImpacts(pattern: Pattern): void {
     const sections: string[] = []
     for (const faults of cases) {
       const impact = await reportImpact({ ...run, interventions: [...run.interventions, ...faults] }, pattern)
-      const { kind, status, says } = impact as ImpactReport
+      const { kind, status, says } = impact as Impact
       expect(kind === 'down' || status.level !== 'stopped', says.en).toBe(true)
       expect(isOngoing(kind) && status.level === 'working', says.en).toBe(false)
       const heading = faults.map(printIntervention).join('; ')

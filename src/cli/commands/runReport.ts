@@ -1,7 +1,7 @@
 // Formats the report of a run for the terminal.
 
 import { createObserver } from '../../impact/observer.ts'
-import type { ImpactReport } from '../../impact/whyReport.ts'
+import type { Impact } from '../../impact/whyReport.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import { printParameter } from '../../runs/reading/checkRun.ts'
@@ -24,7 +24,7 @@ const VERDICT_SYMBOLS: Readonly<Record<ClaimReport['verdict'], string>> = { held
 
 export function formatReport(
   report: Report,
-  impact: ImpactReport | null,
+  impact: Impact | null,
   run: Run,
   pattern: Pattern,
   language: Language,

@@ -1,7 +1,9 @@
 // `why`, `run`, `explore` and the library give one explanation of a violation.
+
 import { expect, test } from 'vitest'
 import { simulate, type Why, why } from '../../api/index.ts'
 import { runCommand } from '../testing.ts'
+import { formatImpact } from './whyReport.ts'
 
 const OPTIONS = ['load-balancing', '--set', 'healthChecks=off', '--set', 'requestRate=10', '--until', '8s']
 const CRASH = [...OPTIONS, '--do', 'crash s2 at 2s']
@@ -74,19 +76,19 @@ test('the impact is null without faults, and otherwise links to a run that shows
   const repaired = (await why(impact?.next?.link ?? '')).impact
   expect(repaired).toMatchObject({ kind: 'interrupted', status: { level: 'working' } })
   expect(repaired?.says.en).toContain('Service was interrupted, and is back.')
-  expect(repaired?.latest?.says.en).toBe(`Restart of s1. ${repaired?.status.says.en}`)
+  expect(repaired?.latest?.says.en).toBe(`s1 restarts. ${repaired?.status.says.en}`)
   expect(repaired?.changes.map(({ level }) => level)).toEqual(['stopped', 'degraded', 'working'])
   expect(repaired?.changes.slice(0, 2).map(({ at }) => at)).toEqual([2000, 6001])
 })
 
 test.each([
-  ['en', 'Impact of the faults · Down\n    2.000\u202fs  Stopped. Only 2 of 5 servers'],
-  ['fr', 'Impact des pannes · Hors service\n    2,000\u202fs  À l’arrêt. Seuls 2 serveurs sur 5'],
+  ['en', /Impact of the faults · Down\n(.*\n)? {4}2\.000\u202fs {2}Stopped\. Only 2 of 5 servers/],
+  ['fr', /Impact des pannes · Hors service\n(.*\n)? {4}2,000\u202fs {2}À l’arrêt\. Seuls 2 serveurs sur 5/],
 ] as const)('`run` and `why` say in %s that a system is down, and still exit with 0', async (language, text) => {
   for (const command of ['run', 'why'])
     expect(await runCommand([command, ...DEAD_OPTIONS], {}, language)).toMatchObject({
       code: 0,
-      out: expect.stringContaining(text),
+      out: expect.stringMatching(text),
     })
 })
 
@@ -120,4 +122,15 @@ test('a cut that ends before any message comes its way has touched nothing', asy
     interventions,
   })
   expect(impact?.kind).toBe('untouched')
+})
+
+test('`why` prints ten consequences at most, in order among the changes of level', async () => {
+  const { impact } = await why(RUN)
+  const consequences = Array.from({ length: 12 }, (_, index) => {
+    return { at: 1000 * (index + 1), says: { en: `Event ${index + 1}.`, fr: '' } }
+  })
+  const lines = impact ? formatImpact(impact, 'en', consequences).slice(1, 13) : []
+  expect(lines.map((line) => /Event \d+|Degraded|…/.exec(line)?.[0]).join()).toBe(
+    'Event 1,Event 2,Degraded,Event 3,Event 4,Event 5,Event 6,Event 7,Event 8,Event 9,…,Event 12',
+  )
 })

@@ -27,7 +27,9 @@ export async function why(args: readonly string[], io: Io): Promise<number> {
   })
   const isHarmed = report.status.level === 'degraded' || report.status.level === 'stopped'
   const status = isHarmed ? [formatFinalStatus(report.status, io.language)] : []
-  const impact = report.impact ? [formatImpact(report.impact, io.language).join('\n    ')] : status
+  const impact = report.impact
+    ? [formatImpact(report.impact, io.language, report.impact.consequences).join('\n    ')]
+    : status
   const text = [...impact, sections.join('\n\n') || NO_VIOLATION[io.language]].join('\n\n')
   io.out(`${options.flag('json') ? JSON.stringify(report) : text}\n`)
   const settings = resolveSettings(pattern, run.variant, run.parameters)

@@ -1,7 +1,7 @@
 // Formats the impact of faults and the explanation of a violation for the terminal.
 import { ALREADY_DOWN, IMPACT_NAMES } from '../../impact/kindNames.ts'
 import { LEVEL_NAMES } from '../../impact/status/levelNames.ts'
-import type { ImpactReport } from '../../impact/whyReport.ts'
+import type { Impact, ImpactReport } from '../../impact/whyReport.ts'
 import { printComparison } from '../../runs/comparison.ts'
 import type { ViolationReport } from '../../runs/why/violationReport.ts'
 import { US_PER_MS } from '../../sim/time.ts'
@@ -17,6 +17,9 @@ const HEADINGS = {
 const IMPACT_HEADING = { en: 'Impact of the faults', fr: 'Impact des pannes' }
 const AT_THE_END = { en: 'At the end', fr: 'À la fin' }
 
+/** The text keeps the first consequences and the last. The JSON has them all. */
+const CONSEQUENCES_MAX = 10
+
 const timed = (ms: number, text: string, lang: Language) =>
   `${formatInstant(Math.round(ms * US_PER_MS), lang)}  ${text}`
 
@@ -28,11 +31,21 @@ export const formatFinalStatus = (status: ImpactReport['status'], lang: Language
 
 /** Returns a heading and the lines under it. */
 export function formatImpact(
-  { kind, alreadyDown, status, changes, says, next }: ImpactReport,
+  { kind, alreadyDown, status, changes, says, next }: Impact,
   lang: Language,
+  consequences: ImpactReport['consequences'] = [],
 ): [string, ...string[]] {
+  const omitted = consequences.slice(CONSEQUENCES_MAX - 1, -1)
+  // At one instant, what happened comes before the level that it led to.
+  const timeline = [
+    ...consequences
+      .filter((one) => !omitted.includes(one))
+      .map(({ at, says }) => ({ at, line: timed(at, says[lang], lang) })),
+    ...omitted.slice(0, 1).map(({ at }) => ({ at, line: '…' })),
+    ...changes.map((change) => ({ at: change.at, line: timed(change.at, withLevel(change, lang), lang) })),
+  ]
   const lines = [
-    ...changes.map((change) => timed(change.at, withLevel(change, lang), lang)),
+    ...timeline.sort((a, b) => a.at - b.at).map(({ line }) => line),
     formatFinalStatus(status, lang),
     // The summary starts with that status.
     says[lang].slice(status.says[lang].length).trim(),

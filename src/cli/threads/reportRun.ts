@@ -1,6 +1,6 @@
 // The jobs that simulate a run with a learner's program, for the `run` and `why` commands.
 
-import { createWhyReport, type ImpactReport, reportImpact, type Why } from '../../impact/whyReport.ts'
+import { createWhyReport, type Impact, reportImpact, type Why } from '../../impact/whyReport.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { fullTrace } from '../../runs/report/fullTrace.ts'
 import { createReport, type ReportAndLimit } from '../../runs/report/report.ts'
@@ -23,7 +23,7 @@ export async function explainRun(run: Run): Promise<Why> {
   return createWhyReport(run, await load(run))
 }
 
-export async function findImpact(run: Run): Promise<ImpactReport | null> {
+export async function findImpact(run: Run): Promise<Impact | null> {
   return reportImpact(run, await load(run))
 }
 
