@@ -1,19 +1,16 @@
 // The log's rows as a virtualised ARIA grid: only visible rows are rendered, and the arrow keys move between them.
 import { type KeyboardEvent, type MouseEvent, useMemo, useState } from 'react'
-import { captionAt } from '../../../session/playback/captionFold.ts'
 import { captions } from '../../../session/playback/playback.ts'
 import { openSide } from '../../../session/side.ts'
 import { recording } from '../../../session/store.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { Icon } from '../../../view/icons.tsx'
-import type { NarrationContext } from '../../display/narration/describeEvent.ts'
-import { formatCaption } from '../../display/narration/formatCaption.ts'
 import { useFrame } from '../../display/playback/useFrame.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useTexts } from '../../ui/i18n/messages.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { useEvidence } from '../claims/useEvidence.ts'
-import { describeRow } from './describeRow.ts'
+import { captionOfRow, describeRow } from './describeRow.ts'
 import { EmptyLog } from './EmptyLog.tsx'
 import { ExpandedRow } from './ExpandedRow.tsx'
 import { withExtraRow } from './filtering/logIndex.ts'
@@ -141,7 +138,8 @@ export function LogList({ id, narrationContext, scanner }: Props) {
               isCurrent: index === nextIndex - 1,
               isActive: eventId === activeId,
               isEvidence: evidenceRows.has(eventId) || isSelectedViolation(events.at(eventId)),
-              caption: index < nextIndex ? captionOf(events.at(eventId) as TraceEvent, narrationContext) : null,
+              caption:
+                index < nextIndex ? captionOfRow(events.at(eventId) as TraceEvent, captions(), narrationContext) : null,
               narrationContext,
             }
             return eventId === expandedId ? (
@@ -175,16 +173,6 @@ export function LogList({ id, narrationContext, scanner }: Props) {
       )}
     </div>
   )
-}
-
-/**
- * Returns the caption that explains this event: it must have the same time and be about the node on which the event
- * happened. Returns null if there is none.
- */
-function captionOf(event: TraceEvent, { m }: NarrationContext): string | null {
-  const caption = captionAt(captions(), event.t)
-  const actor = event.type === 'message.sent' ? event.from : 'node' in event ? event.node : undefined
-  return caption?.t === event.t && caption.node === actor ? formatCaption(caption.says, m.language) : null
 }
 
 /**

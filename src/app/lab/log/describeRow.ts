@@ -1,5 +1,6 @@
 // Describes a log row in a sentence. Extends the shared event descriptions with broadcasts, timers and context changes.
 
+import { captionAt, type TimedCaption } from '../../../session/playback/captionFold.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { EventLookup } from '../../../sim/replay/traceBuffer.ts'
 import type { NodeContext, TraceEvent } from '../../../sim/trace.ts'
@@ -12,6 +13,7 @@ import {
   roleOf,
   wordingOf,
 } from '../../display/narration/describeEvent.ts'
+import { formatCaption } from '../../display/narration/formatCaption.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
 import { rowEvents } from './rows.ts'
 
@@ -36,6 +38,17 @@ export function describeRow(events: EventLookup, id: number, narrationContext: N
     default:
       return describeEvent(event, narrationContext) ?? ''
   }
+}
+
+/** Returns the caption that explains a row: one of its instant, about the node on which its event happened. */
+export function captionOfRow(
+  event: TraceEvent,
+  captions: readonly TimedCaption[],
+  { m }: NarrationContext,
+): string | null {
+  const caption = captionAt(captions, event.t)
+  const actor = event.type === 'message.sent' ? event.from : 'node' in event ? event.node : undefined
+  return caption?.t === event.t && caption.node === actor ? formatCaption(caption.says, m.language) : null
 }
 
 function describeChanges(

@@ -1,10 +1,11 @@
 // Scans the open run for the rows that match the log's filter, while the log is mounted.
 import { useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { frames } from '../../../session/playback/playback.ts'
+import { captions, frames } from '../../../session/playback/playback.ts'
 import { recording, useSession } from '../../../session/store.ts'
 import type { Topology } from '../../../sim/model.ts'
 import type { NarrationContext } from '../../display/narration/describeEvent.ts'
+import { useAtPlayhead } from '../../display/playback/useFrame.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { createLogScanner, type LogScanner } from './filtering/logScanner.ts'
 import { createMatcher, type LogFilter } from './filtering/matcher.ts'
@@ -33,7 +34,12 @@ export function useLogRows(pattern: Pattern, topology: Topology | null): LogRows
     () => ({ m, pattern, topology: { nodes: JSON.parse(nodesJson ?? '[]') } }),
     [m, pattern, nodesJson],
   )
-  const match = useMemo(() => createMatcher(filter, narrationContext), [filter, narrationContext])
+  // New captions restart the scan, so only a search follows them.
+  const searched = useAtPlayhead(() => (filter.text === '' ? null : captions()))
+  const match = useMemo(
+    () => createMatcher(filter, narrationContext, searched ?? []),
+    [filter, narrationContext, searched],
+  )
 
   useLayoutEffect(() => {
     scanner.filter(match, frames.current().snapshot.index)

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
 import { resolveSettings } from '../../../../pattern-api/settings.ts'
 import pattern from '../../../../patterns/leader-election/pattern.ts'
+import { timeCaption } from '../../../../session/playback/captionFold.ts'
+import { createTraceBuffer } from '../../../../sim/replay/traceBuffer.ts'
 import type { TraceEvent } from '../../../../sim/trace.ts'
 import { en, fr } from '../../../ui/i18n/allTexts.ts'
 import { DEFAULT_KINDS, LOG_KINDS } from './kinds.ts'
@@ -20,8 +22,15 @@ const events: readonly TraceEvent[] = [
   { type: 'timer.fired', t: 8, node: 'n10', timer: 'election' },
 ]
 
+const says = { en: 'n2 hears no leader, so it stands for election.', fr: 'n2 n’entend aucun leader, et se présente.' }
+const captions = [timeCaption({ node: 'n2', says }, createTraceBuffer(events), 0)]
+
 function matchingIds(filter: Partial<LogFilter>, m = en): number[] {
-  const match = createMatcher({ text: '', kinds: LOG_KINDS, nodes: null, ...filter }, { m, pattern, topology })
+  const match = createMatcher(
+    { text: '', kinds: LOG_KINDS, nodes: null, ...filter },
+    { m, pattern, topology },
+    captions,
+  )
   // Event 3 continues the broadcast that starts at event 2, so it has no row of its own.
   return events.flatMap((_, id) => (id !== 3 && match(events, id) ? [id] : []))
 }
@@ -44,6 +53,11 @@ test('matches words of the sentence, ignoring case, accents and punctuation', ()
   expect(matchingIds({ text: 'perdu' })).toEqual([])
   expect(matchingIds({ text: 'perdu' }, fr)).toEqual([4])
   expect(matchingIds({ text: 'etait partitionne' }, fr)).toEqual([4])
+})
+
+test('matches words of the caption that a row carries', () => {
+  expect(matchingIds({ text: 'stands for' })).toEqual([0, 1])
+  expect(matchingIds({ text: 'se presente' }, fr)).toEqual([0, 1])
 })
 
 test('matches a field and its value in any notation, and never matches part of a number', () => {

@@ -1,16 +1,17 @@
 // Decides which log rows match a filter on kind, node and text.
 
+import type { TimedCaption } from '../../../../session/playback/captionFold.ts'
 import { formatValue } from '../../../../sim/formatValue.ts'
 import type { EventLookup } from '../../../../sim/replay/traceBuffer.ts'
 import type { TraceEvent } from '../../../../sim/trace.ts'
 import type { NarrationContext } from '../../../display/narration/describeEvent.ts'
 import { normalizeText } from '../../../ui/i18n/tokenize.ts'
-import { describeRow, payloadOf } from '../describeRow.ts'
+import { captionOfRow, describeRow, payloadOf } from '../describeRow.ts'
 import { rowEvents } from '../rows.ts'
 import { involvesNode, kindOf, type LogKind } from './kinds.ts'
 
 export interface LogFilter {
-  /** The search query: words from the row's sentence, or a field with its value ("term 4"). */
+  /** The search query: words from the row's sentence or its caption, or a field with its value ("term 4"). */
   readonly text: string
   readonly kinds: readonly LogKind[]
   /** Match only rows that involve one of these nodes; null matches all. */
@@ -20,9 +21,13 @@ export interface LogFilter {
 /** True if the row that starts at event `id` matches. */
 export type Matcher = (events: EventLookup, id: number) => boolean
 
-export function createMatcher({ text, kinds, nodes }: LogFilter, narrationContext: NarrationContext): Matcher {
+export function createMatcher(
+  { text, kinds, nodes }: LogFilter,
+  narrationContext: NarrationContext,
+  captions: readonly TimedCaption[],
+): Matcher {
   const shownKinds = new Set(kinds)
-  const matchesText = createTextMatcher(text, narrationContext)
+  const matchesText = createTextMatcher(text, narrationContext, captions)
   const matchesNodes = (events: EventLookup, id: number) =>
     nodes === null || rowEvents(events, id).some((event) => nodes.some((node) => involvesNode(event, node, events)))
   return (events, id) =>
@@ -45,7 +50,11 @@ function memoize<Result>(compute: (text: string) => Result): (text: string) => R
   }
 }
 
-function createTextMatcher(text: string, narrationContext: NarrationContext): Matcher {
+function createTextMatcher(
+  text: string,
+  narrationContext: NarrationContext,
+  captions: readonly TimedCaption[],
+): Matcher {
   const query = normalizeForSearch(text)
   if (query === '') return () => true
   const containsQuery = createSubstringTest(query)
@@ -60,7 +69,9 @@ function createTextMatcher(text: string, narrationContext: NarrationContext): Ma
     return containsQuery(fieldText)
   }
   return (events, id) =>
-    sentenceMatches(describeRow(events, id, narrationContext)) || rowEvents(events, id).some(fieldsMatch)
+    sentenceMatches(describeRow(events, id, narrationContext)) ||
+    sentenceMatches(captionOfRow(events.at(id) as TraceEvent, captions, narrationContext) ?? '') ||
+    rowEvents(events, id).some(fieldsMatch)
 }
 
 /** Removes accents and case, and turns separators into spaces: `term=4` and `"term":4` both become "term 4". */
