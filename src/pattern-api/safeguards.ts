@@ -31,14 +31,20 @@ export function findHarm(safeguard: Parameter, run: Run, pattern: Pattern): Harm
   )
   const situation = situations.find(({ variant }) => variant === run.variant) ?? situations[0]
   if (situation) return { situation }
+  const [claim] = findUnprotectedClaims(safeguard, run, pattern)
+  return claim && { claim }
+}
+
+/** Returns the claims that are guaranteed with the safeguard, and not with the run's value of it. */
+export function findUnprotectedClaims(safeguard: Parameter, run: Run, pattern: Pattern): Claim[] {
+  const current = resolveSettings(pattern, run.variant, run.parameters)[safeguard.id] ?? safeguard.default
   // The run's other settings and its faults may already have cost it the guarantee.
   const isGuaranteed = (claim: Claim, value: ParameterValue) =>
     assumptionsHoldIn({ ...run, parameters: { [safeguard.id]: value }, interventions: [] }, pattern, claim)
-  const claim = pattern.claims.find(
-    (candidate) =>
-      claimAppliesTo(candidate, run.variant) &&
-      isGuaranteed(candidate, safeValueOf(safeguard)) &&
-      !isGuaranteed(candidate, valueIn(run)),
+  return pattern.claims.filter(
+    (claim) =>
+      claimAppliesTo(claim, run.variant) &&
+      isGuaranteed(claim, safeValueOf(safeguard)) &&
+      !isGuaranteed(claim, current),
   )
-  return claim && { claim }
 }

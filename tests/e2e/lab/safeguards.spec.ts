@@ -179,6 +179,19 @@ test.describe('on a phone', () => {
     await expect(lab.showHarm).toBeInViewport({ ratio: 1 })
   })
 
+  test('a switch stays clear of the card, which offers no other run if this one shows the harm', async ({ page }) => {
+    const lab = await visit(page, '#/paxos?situation=two-proposals&at=300ms')
+    await page.getByRole('button', { name: lab.labels.panels.lab, exact: true }).tap()
+    const safeguard = page.getByRole('checkbox', { name: 'Adopt reported values' })
+    await safeguard.tap()
+    await expect(lab.card).toContainText('two different values')
+    await expect(page.getByRole('button', { name: 'Compare with the former value' })).toBeAttached()
+    await expect(lab.card.getByRole('button', { name: /^Show|^Search/ })).toHaveCount(0)
+    await expect(safeguard).toBeInViewport({ ratio: 1 })
+    const [card, box] = [await lab.card.boundingBox(), await safeguard.boundingBox()]
+    expect(box?.y).toBeGreaterThan((card?.y ?? 0) + (card?.height ?? 0))
+  })
+
   test('the strip has the repair, also beside a violation @exhaustive', async ({ page }) => {
     const lab = await visit(
       page,

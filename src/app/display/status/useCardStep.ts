@@ -1,13 +1,18 @@
 // Chooses the note under a status, and its button. The candidates are the assumptions that a “what if?” ends without, the next step
 // that the worker has found, and the purpose of the safeguard that the user has last changed. The repair has its own button (`useRepair.ts`).
+
 import { useMemo } from 'react'
 import type { Counterexample } from '../../../impact/counterexample.ts'
 import type { NextStep, PageStep } from '../../../impact/nextStep.ts'
 import type { Situation } from '../../../pattern-api/definePattern.ts'
-import { findHarm } from '../../../pattern-api/safeguards.ts'
+import { findHarm, findUnprotectedClaims } from '../../../pattern-api/safeguards.ts'
 import { isTask } from '../../../runs/subjects/isTask.ts'
 import { latestDisabledSafeguardOf, latestSafeguardOf } from '../../../session/latestSafeguard.ts'
+import { openedRunOf } from '../../../session/origin.ts'
+import { headlines } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
+import type { Claim } from '../../../sim/claim.ts'
+import { US_PER_S } from '../../../sim/time.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { stripBackticks } from '../../../text/markup.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
@@ -30,6 +35,8 @@ export interface CardStep {
   /** What the note is about. */
   readonly title?: string
   readonly note: string
+  /** Set for a safeguard whose harm this very run goes on to show, so that no other run is offered. */
+  readonly isShownByRun?: true
   readonly button?: { readonly label: string; readonly action: CardAction | 'retry' }
 }
 
@@ -55,7 +62,7 @@ export function useCardStep(isViolated: boolean): CardStep | null {
   // In trouble, the user needs a way out, and not a safeguard's purpose.
   if (isInTrouble) return nextStep
   // Otherwise the purpose comes first, unless only the next step has a button.
-  if (purpose?.button) return purpose
+  if (purpose?.button || purpose?.isShownByRun) return purpose
   return nextStep ?? purpose
 }
 
@@ -88,6 +95,7 @@ function useSafeguardPurpose(safeguardOf: typeof latestSafeguardOf): CardStep | 
   const run = useSession((session) => session.run)
   const past = useSession((session) => session.past)
   const uneditedSituation = useSession(({ origin }) => (origin?.isEdited ? undefined : origin?.situation))
+  const violated = useViolatedClaims()
   return useMemo(() => {
     const safeguard = safeguardOf({ run, past, pattern })
     // In a task, showing what goes wrong could give the solution away.
@@ -97,6 +105,9 @@ function useSafeguardPurpose(safeguardOf: typeof latestSafeguardOf): CardStep | 
       title: safeguard.title[language],
       note: stripBackticks(safeguard.help[language]),
     }
+    // The run may be about to show the harm itself.
+    const isViolated = ({ id }: Claim) => violated === null || violated.split(' ').includes(id)
+    if (findUnprotectedClaims(safeguard, run, pattern).some(isViolated)) return { ...purpose, isShownByRun: true }
     const harm = findHarm(safeguard, run, pattern)
     const isHarmOnScreen = uneditedSituation?.demonstrates?.includes(safeguard.id)
     if (!harm || isHarmOnScreen) return purpose
@@ -105,5 +116,20 @@ function useSafeguardPurpose(safeguardOf: typeof latestSafeguardOf): CardStep | 
         ? { label: claims.searchForViolation, action: { kind: 'search', claim: harm.claim.id } }
         : { label: statusTexts[language].showHarm, action: { kind: 'harm', ...harm } }
     return { ...purpose, button }
-  }, [safeguardOf, run, past, pattern, uneditedSituation, language, claims])
+  }, [safeguardOf, run, past, pattern, uneditedSituation, violated, language, claims])
+}
+
+/** How far (µs) a long run is simulated before the card trusts that it violates nothing. */
+const LOOK_AHEAD_US = 30 * US_PER_S
+
+/** The ids of the claims that the run violates, even after the playhead, joined by spaces. Null until that is known. */
+function useViolatedClaims(): string | null {
+  return useSession(({ run, past, done, frontier }) => {
+    const isKnown = run && (done || frontier >= Math.min(openedRunOf(run, past).until, LOOK_AHEAD_US))
+    return isKnown
+      ? headlines()
+          .map(({ claim }) => claim)
+          .join(' ')
+      : null
+  })
 }

@@ -23,10 +23,7 @@ export function SettingAnswer({ parameter, formerValue, job, leavesOutFault }: S
   )
   const outcome = useJobResult(createWhatIfRunner, isAnswered ? job : null, SETTLING_MS)
   const answer = useRef<HTMLDivElement>(null)
-  // The status and the list of changes appear above it, and may push it out of view.
-  useEffect(() => {
-    answer.current?.scrollIntoView({ block: 'nearest' })
-  }, [outcome])
+  useEffect(() => (outcome && answer.current ? keepInView(answer.current) : undefined), [outcome])
   if (!outcome) return null
   const isPending = outcome === 'pending'
   const says = isPending ? texts.comparing : `${text(outcome.says)} ${leavesOutFault ? texts.partial(COMPARED_S) : ''}`
@@ -44,4 +41,25 @@ export function SettingAnswer({ parameter, formerValue, job, leavesOutFault }: S
       )}
     </div>
   )
+}
+
+/**
+ * Keeps the answer in view, and above all its control, until the user does something else. The status and the list of changes
+ * come and grow above them. Returns a function that stops.
+ */
+function keepInView(answer: HTMLElement): () => void {
+  const observer = new ResizeObserver(() => {
+    answer.scrollIntoView({ block: 'nearest' })
+    const control = answer.previousElementSibling?.querySelector('input, select')
+    control?.scrollIntoView({ block: 'nearest' })
+  })
+  observer.observe(answer.closest('[data-has-card]') ?? answer)
+  const listening = new AbortController()
+  const stop = () => {
+    observer.disconnect()
+    listening.abort()
+  }
+  for (const type of ['wheel', 'pointerdown', 'keydown'])
+    addEventListener(type, stop, { capture: true, passive: true, signal: listening.signal })
+  return stop
 }

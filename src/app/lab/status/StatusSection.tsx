@@ -1,4 +1,5 @@
 // The section of the side panel that has the status. A screen without that panel has `Strip` instead.
+import { useLayoutEffect, useRef } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { openSide } from '../../../session/side.ts'
 import { useSession } from '../../../session/store.ts'
@@ -23,8 +24,19 @@ export function StatusSection({ pattern }: { readonly pattern: Pattern }) {
   const isPair = useSession(({ comparison }) => comparison?.pair !== undefined)
   const variant = useVariantTitle(openSide)
   const title = isPair ? texts.about(variant) : texts.title
+  const section = useRef<HTMLElement>(null)
+  // This is not `useSize`, because what follows the section must be able to scroll clear of it within the same frame.
+  useLayoutEffect(() => {
+    const element = section.current
+    if (!element) return
+    const observer = new ResizeObserver(() =>
+      element.parentElement?.style.setProperty('--status-height', `${element.offsetHeight}px`),
+    )
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [])
   return (
-    <section className={css.section} aria-label={title}>
+    <section ref={section} className={css.section} aria-label={title}>
       <h2 className={isPair ? css.title : 'visually-hidden'}>{title}</h2>
       <div className={css.frame} data-layout={layout}>
         <StatusCard layout={layout} violation={violation} onStep={(step) => takeStep(step, pattern)} />
