@@ -450,3 +450,34 @@ describe('a corrected kind', () => {
       }
   })
 })
+
+test.each([
+  ['App 1', 'App 2'],
+  ['API east', 'API west'],
+])('%s and %s are not replicas if each uses a database of its own', (first, second) => {
+  const { lines } = chart(`Users --> LB --> A[${first}] --> S1[(Shard 1)]\nLB --> B[${second}] --> S2[(Shard 2)]`)
+  expect([lines[first], lines[second]]).toEqual([
+    expect.stringMatching(/^(?!.*Shard 2).*queries Shard 1/),
+    expect.stringMatching(/^(?!.*Shard 1).*queries Shard 2/),
+  ])
+})
+
+test.each([
+  ['share their database', 'A --> DB[(Orders)]\nB --> DB'],
+  ['read from a standby', 'A --> DB[(Orders primary)]\nB --> R[(Orders replica)]'],
+  ['have one arrow to it between them', 'A --> DB[(Orders)]'],
+])('numbered boxes that %s are still replicas', (_, arrows) => {
+  expect(chart(`Users --> LB --> A[App 1] & B[App 2]\n${arrows}`).kinds.App).toBe('service × 2')
+})
+
+test('reply arrows do not make a client of a box that is called', () => {
+  const calls = 'U[Browser] --> A[Shop API] --> C[Billing Client] --> B[Billing Service]'
+  const { kinds, lines } = chart(calls)
+  expect(kinds['Billing Client']).toBe('service')
+  expect(chart(`${calls}\nB --> C\nC --> A`)).toMatchObject({ kinds, lines })
+})
+
+test('a client that gets replies stays one, also beside another client', () => {
+  const { kinds } = chart('M[Mobile] --> API\nW[Web client] --> API & Search\nAPI --> W & M')
+  expect([kinds.Mobile, kinds['Web client']]).toEqual(['client', 'client'])
+})

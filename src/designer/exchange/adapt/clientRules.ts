@@ -1,15 +1,38 @@
 import type { Language } from '../../../text/localizedText.ts'
 import * as texts from '../importTexts.ts'
-import { arrowBetween, type Box, reachedFrom, type Sketch, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
+import {
+  type Arrow,
+  arrowBetween,
+  type Box,
+  reachedFrom,
+  type Sketch,
+  skipped,
+  sourcesOf,
+  targetsOf,
+} from '../sketch/sketch.ts'
 import { applyChange, convert, is, isCallable, isDatabaseProxy, isProxy, type Rule } from './rule.ts'
 
 /** In `Gateway → Users → Database`, “Users” is a service. */
 export const settleClient: Rule = (box, sketch) => {
   if (box.kind !== 'client') return null
-  const reached = reachedFrom(sketch, box)
+  const reached = reachedFrom(withoutReplies(box, sketch), box)
   const callers = sourcesOf(sketch, box).filter((source) => source.kind !== 'client' && !reached.includes(source))
   const isCalled = reached.length > 1 ? callers.length > 0 : callers.some(isProxy)
   return isCalled ? convert(box, 'service', texts.clientAsService) : null
+}
+
+/** Leaves out the arrows by which a box answers: they go back along an earlier arrow, from a box that other clients reach. */
+function withoutReplies(box: Box, sketch: Sketch): Sketch {
+  const { boxes, arrows } = sketch
+  const others = { ...sketch, arrows: arrows.filter(({ from }) => from !== box.key) }
+  const served = boxes
+    .filter((other) => other !== box && other.kind === 'client')
+    .flatMap((one) => reachedFrom(others, one))
+  const isReply = ({ from, to }: Arrow, index: number) =>
+    from === box.key &&
+    served.some(({ key }) => key === to) &&
+    arrows.slice(0, index).some((call) => call.from === to && call.to === from)
+  return { ...sketch, arrows: arrows.filter((arrow, index) => !isReply(arrow, index)) }
 }
 
 /** In `User → Browser → API`, only the browser sends requests. */

@@ -90,7 +90,7 @@ function twinsOf(box: Box, sketch: Sketch): Box[] {
     isBalanced && isNumbered
       ? sharesSource(other)
       : targetNames(other) === targetNames(box) && (sharesSource(other) || targetNames(box) !== '')
-  return sketch.boxes.filter(
+  const twins = sketch.boxes.filter(
     (other) =>
       other.kind === box.kind &&
       other.software === box.software &&
@@ -102,6 +102,11 @@ function twinsOf(box: Box, sketch: Sketch): Box[] {
       !hasStandbys(other) &&
       isAlike(other),
   )
+  // Boxes that each use a database of their own, as shards or regions do, cannot stand in for one another.
+  const hasOwnData = (one: Box, other: Box) =>
+    targetsOf(sketch, one).some((target) => target.kind === 'database' && !targetsOf(sketch, other).includes(target))
+  const areApart = twins.some((one) => twins.some((other) => hasOwnData(one, other) && hasOwnData(other, one)))
+  return areApart ? twins.filter((other) => !hasOwnData(box, other) && !hasOwnData(other, box)) : twins
 }
 
 /** Returns the sketch with one box for all the `twins`, in the place of the first. */
