@@ -47,7 +47,8 @@ export function checkFreshReads(design: Design, staleMs: number, { trace }: Fini
     if (sources.some((source) => due.some((write) => lacks(source, write)))) return 'violated'
     if (sources.length > 0 && writes[0] && writes[0].index < answer.index) testedUs = answer.t - writes[0].t
   }
-  if (testedUs < 0 || longestKeptMs(design) > staleMs) return 'untested'
+  const keptMs = longestKeptMs(design)
+  if (testedUs < 0 || (keptMs > 0 && keptMs >= staleMs)) return 'untested'
   // Before any write is overdue, only the design's settings can say whether one could be missed.
   return testedUs < staleMs * 1000 ? 'borderline' : 'held'
 }
@@ -177,7 +178,8 @@ function longestKeptMs({ components, connections }: Design): number {
     const component = find(at)
     if (component.kind === 'gateway') return [component.routes[route] ?? []].flat().map((to) => ({ ...visit, at: to }))
     if (component.kind !== 'service' && component.kind !== 'worker') {
-      const ownMs = component.kind === 'cdn' && !write ? component.ttlMs : 0
+      const expiredMs = () => (component.kind === 'cdn' && meetsErrors(visit) ? (component.staleIfErrorMs ?? 0) : 0)
+      const ownMs = component.kind === 'cdn' && !write ? component.ttlMs + expiredMs() : 0
       // What becomes of a message is in no response.
       const onward = component.kind === 'queue' ? { write: true, keptMs: 0 } : { keptMs: keptMs + ownMs }
       return connections.filter(({ from }) => from === at).map(({ to }) => ({ ...visit, ...onward, at: to }))
@@ -192,6 +194,14 @@ function longestKeptMs({ components, connections }: Design): number {
         const ownMs = step.cache && !writes ? ttlOf(step.cache) : 0
         return { at: step.call, route: step.route ?? route, write: writes, keptMs: keptMs + ownMs }
       })
+  }
+  /** True if a component that this visit waits for, other than its own, fails some calls. */
+  function meetsErrors(visit: Visit): boolean {
+    const origins = connections.filter(({ from }) => from === visit.at).map(({ to }) => ({ ...visit, at: to }))
+    const fails = (next: Visit): boolean =>
+      ((find(next.at) as { errorPercent?: number }).errorPercent ?? 0) > 0 ||
+      (find(next.at).kind !== 'queue' && nextOf(next).some(fails))
+    return origins.some(fails)
   }
   const clients = components.filter((one) => one.kind === 'client')
   const isManual = clients.every(({ rate }) => rate === 0)

@@ -1,4 +1,4 @@
-// A cache that keeps its entries for longer than `fresh-reads` allows gets no tick, even if no run shows a stale read.
+// A cache that keeps its entries for as long as `fresh-reads` allows, or longer, gets no tick, even if no run shows a stale read.
 // @module-tag long
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -16,25 +16,35 @@ import { crash, tableOf, tryCase } from '../tools/weakPoints.ts'
 import { type Caches, cachedDesign, drawCaches } from './randomCaches.ts'
 
 const LUCKY: Caches = { outerMs: 300, staleMs: 0, keys: 100_000, written: 'db' }
-const MATTER_OF_TIME = 'a stale read is only a matter of time'
+const CAN_BE_OLDER = 'an answer can be older than that'
 
 const reasonFor = (design: object): string =>
   claimsOf(requireDesign(design))[0]?.suspension?.en.replaceAll(/\s/g, ' ') ?? ''
 
-test('no tick remains where the TTLs exceed the limit, and only those designs are told so', async () => {
+test('no tick remains where the TTLs reach the limit, and only those designs are told so', async () => {
   const seen = new Set<string>()
   const property = fc.property(fc.noShrink(fc.nat()), async (seed) => {
     const random = randomStream(seed, 'lucky caches')
     const caches = drawCaches(random)
-    const { edgeMs = 0, outerMs = 0, innerMs = 0, lagMs = 0, staleMs, written } = caches
-    const exceeds = written === 'db' && edgeMs + outerMs + innerMs + lagMs > staleMs
+    const {
+      edgeMs = 0,
+      outerMs = 0,
+      innerMs = 0,
+      lagMs = 0,
+      staleIfErrorMs = 0,
+      errorPercent,
+      staleMs,
+      written,
+    } = caches
+    const keptMs = edgeMs + outerMs + innerMs + lagMs + (edgeMs && errorPercent ? staleIfErrorMs : 0)
+    const exceeds = written === 'db' && keptMs > 0 && keptMs >= staleMs
     const design = cachedDesign(caches, random.chance(50) ? [{ kind: 'success' }] : [])
     const [claim] = (await simulate({ design, seed, until: '6s' })).report.claims
     const verdict = claim?.untested ? 'untested' : claim?.verdict
     seen.add(`${exceeds} ${verdict}`)
-    expect(reasonFor(design).includes(MATTER_OF_TIME)).toBe(exceeds)
+    expect(reasonFor(design).includes(CAN_BE_OLDER)).toBe(exceeds)
     if (!exceeds) return
-    expect(verdict === 'violated' || claim?.because?.en.includes(MATTER_OF_TIME)).toBe(true)
+    expect(verdict === 'violated' || claim?.because?.en.includes(CAN_BE_OLDER)).toBe(true)
     const table = await tableOf(design)
     const faults = allFaultsOf(table.design)
     const cell = await judgeCase(table, faults[random.int(0, faults.length - 1)] ?? null)
@@ -49,7 +59,8 @@ test('no tick remains where the TTLs exceed the limit, and only those designs ar
 
 test.each([
   ['exceeds the limit gets no tick', { staleMs: 199 }, true],
-  ['is at the limit keeps its tick', { staleMs: 200 }, false],
+  ['reaches the limit gets no tick', { staleMs: 200 }, true],
+  ['is under the limit keeps its tick', { staleMs: 201 }, false],
   ['has no write to follow changes no verdict', { staleMs: 0, written: 'log' }, false],
 ] as const)('without a cache, a lag that %s', async (_, settings, isUntested) => {
   const design = cachedDesign({ ...LUCKY, outerMs: undefined, lagMs: 200, ...settings })
@@ -61,18 +72,23 @@ describe('the reason', () => {
   test.each([
     [
       { staleMs: 200 },
-      `An entry stays in outer for 300 ms, but the objective allows 200 ms of staleness, so ${MATTER_OF_TIME}. Try a TTL of 100 ms for outer.`,
+      `An entry stays in outer for 300 ms, and the objective allows 200 ms of staleness, so ${CAN_BE_OLDER}. Try a TTL of 100 ms for outer.`,
     ],
     [
       { edgeMs: 1000, lagMs: 200, staleMs: 1400 },
-      `Counting the TTL of outer and the lag of a standby, an entry of edge can be 1.5 s out of date, but the objective allows 1.4 s of staleness, so ${MATTER_OF_TIME}. Try a TTL of 300 ms for edge.`,
+      `Counting the TTL of outer and the lag of a standby, an entry of edge can be 1.5 s out of date, and the objective allows 1.4 s of staleness, so ${CAN_BE_OLDER}. Try a TTL of 300 ms for edge.`,
+    ],
+    [{ staleMs: 300 }, 'An entry stays in outer for 300 ms, and the objective allows 300 ms'],
+    [
+      { outerMs: undefined, edgeMs: 1000, staleIfErrorMs: 60_000, errorPercent: 1, staleMs: 2000 },
+      `Counting “Serve stale on error” (staleIfErrorMs), which the errors of api set off, an entry of edge can be 61 s out of date, and the objective allows 2 s of staleness, so ${CAN_BE_OLDER}. Turn off “Serve stale on error” for edge.`,
     ],
     [{}, 'A write invalidates no entry of outer'],
     [{ staleMs: 1 }, 'A write invalidates no entry of outer'],
     [{ lagMs: 200, staleMs: 200 }, 'Reduce that lag first.'],
     [
       { outerMs: undefined, lagMs: 200, staleMs: 100 },
-      `A standby of db answers reads with a lag of 200 ms, but the objective allows 100 ms of staleness, so ${MATTER_OF_TIME}. Make the replication synchronous`,
+      `A standby of db answers reads with a lag of 200 ms, and the objective allows 100 ms of staleness, so ${CAN_BE_OLDER}. Make the replication synchronous`,
     ],
   ])('for %j says “%s”', (settings, says) => {
     expect(reasonFor(cachedDesign({ ...LUCKY, ...settings }))).toContain(says)
@@ -86,15 +102,15 @@ describe('the reason', () => {
 
   test('does not add the lag of one database to the TTL in front of another', () => {
     const read = [{ call: 'db' }, { call: 'log', cache: 'inner' }]
-    const design = cachedDesign({ ...LUCKY, innerMs: 400, lagMs: 400, staleMs: 700, written: 'log' })
+    const design = cachedDesign({ ...LUCKY, innerMs: 400, lagMs: 400, staleMs: 701, written: 'log' })
     const routes = { read, write: [{ call: 'db' }] }
     const components = design.components.map((one) => {
       if (one.id === 'stock') return { ...one, routes }
       const own = { read: [{ call: 'stock', cache: 'outer' }], write: [{ call: 'stock' }, { call: 'log' }] }
       return one.id === 'api' ? { ...one, routes: own } : one
     })
-    expect(reasonFor({ ...design, components })).not.toContain(MATTER_OF_TIME)
-    expect(reasonFor({ ...design, components, objectives: [{ kind: 'fresh-reads', staleMs: 699 }] })).toContain(
+    expect(reasonFor({ ...design, components })).not.toContain(CAN_BE_OLDER)
+    expect(reasonFor({ ...design, components, objectives: [{ kind: 'fresh-reads', staleMs: 700 }] })).toContain(
       '700 ms',
     )
   })
@@ -110,7 +126,7 @@ describe('beside a lucky cache', () => {
       'design.json': JSON.stringify(design),
     })
     expect(code).toBe(2)
-    expect(`${out}${err}`.split(MATTER_OF_TIME)).toHaveLength(2)
+    expect(`${out}${err}`.split(CAN_BE_OLDER)).toHaveLength(2)
     expect(`${out}${err}`).not.toMatch(/✓|longer run|have been written|need a write/)
     expect(out).toContain('means that every objective is met, except the one on stale reads')
     expect(out).toMatch(/within what the objectives tolerate: .*db \(/)

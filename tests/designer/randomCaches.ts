@@ -8,6 +8,8 @@ export interface Caches {
   readonly outerMs?: number | undefined
   readonly innerMs?: number | undefined
   readonly staleIfErrorMs?: number | undefined
+  /** That of the service behind the CDN. */
+  readonly errorPercent?: number | undefined
   readonly lagMs?: number | undefined
   readonly staleMs: number
   /** With many keys, few reads follow a write of their own. */
@@ -27,16 +29,22 @@ export function drawCaches(random: Random): Caches {
     staleMs: pick(random, [0, 100, 400, 1000, 1400, 4000]),
     keys: pick(random, [2, 10_000, 10_000]),
     written: pick(random, ['db', 'db', 'db', 'log']),
+    errorPercent: pick(random, [undefined, undefined, 1]),
   }
 }
 
 export function cachedDesign(caches: Caches, objectives: readonly object[] = []): WrittenDesign {
-  const { edgeMs, outerMs, innerMs, staleIfErrorMs, lagMs, staleMs, keys, written } = caches
+  const { edgeMs, outerMs, innerMs, staleIfErrorMs, errorPercent, lagMs, staleMs, keys, written } = caches
   const write = [{ call: written }]
   const components = [
     { id: 'users', kind: 'client', rate: 10, keys, routes: { read: 4, write: 1 } },
     edgeMs && { id: 'edge', kind: 'cdn', ttlMs: edgeMs, staleIfErrorMs },
-    { id: 'api', kind: 'service', routes: { read: [{ call: 'stock', cache: outerMs && 'outer' }], write } },
+    {
+      id: 'api',
+      kind: 'service',
+      errorPercent,
+      routes: { read: [{ call: 'stock', cache: outerMs && 'outer' }], write },
+    },
     outerMs && { id: 'outer', kind: 'cache', ttlMs: outerMs },
     { id: 'stock', kind: 'service', routes: { read: [{ call: 'db', cache: innerMs && 'inner' }] } },
     innerMs && { id: 'inner', kind: 'cache', ttlMs: innerMs },

@@ -1,6 +1,6 @@
 // The reads whose responses a cache or a CDN keeps, and how stale their entries can become.
 import { greatest } from 'd3-array'
-import type { Cache, Cdn, Database, Design } from '../design.ts'
+import type { Cache, Cdn, Component, Database, Design } from '../design.ts'
 import { type Arrival, allArrivals, arrivalOf, arrivalsFrom, nextArrivals, stepsFor } from './arrivals.ts'
 import { findComponent } from './wiring.ts'
 
@@ -20,7 +20,7 @@ export interface ChangingRead extends CachedRead {
   readonly lagMs: number
   /** How long the caches of a chain, from its own on, can keep the same data in turn. */
   readonly keptMs: number
-  /** Of the ways from its cache to a database, the one that can be furthest behind while nothing fails. */
+  /** Of the ways from its cache to a database, the one that can be furthest behind without any fault. */
   readonly stalest: Chain
 }
 
@@ -28,10 +28,12 @@ export interface ChangingRead extends CachedRead {
 export interface Chain {
   readonly caches: readonly (Cache | Cdn)[]
   readonly lagMs: number
+  /** A CDN among them that serves expired entries without any fault, because a component behind it has errors. */
+  readonly expired?: { readonly cdn: string; readonly failing: string; readonly forMs: number }
 }
 
-export const stalenessOfChain = ({ caches, lagMs }: Chain): number =>
-  caches.reduce((sum, { ttlMs }) => sum + ttlMs, lagMs)
+export const stalenessOfChain = ({ caches, lagMs, expired }: Chain): number =>
+  caches.reduce((sum, { ttlMs }) => sum + ttlMs, lagMs + (expired?.forMs ?? 0))
 
 export const stalestOf = (chains: readonly Chain[]): Chain | undefined => greatest(chains, stalenessOfChain)
 
@@ -63,6 +65,9 @@ function databasesIn({ components }: Design, arrivals: readonly Arrival[]): Data
   return components.filter((one) => one.kind === 'database').filter(({ id }) => arrivals.some(({ at }) => at === id))
 }
 
+const hasErrors = (component: Component | undefined): boolean =>
+  component !== undefined && 'errorPercent' in component && component.errorPercent > 0
+
 /** How far a database's standbys are behind its primary. */
 export const lagOf = ({ replicas, lagMs = 0 }: Database): number => (replicas > 1 ? lagMs : 0)
 
@@ -90,12 +95,16 @@ export function changingReadsOf(design: Design): ChangingRead[] {
     const databases = read.databases.filter((database) => written.includes(database))
     if (databases.length === 0) return []
     const inner = awaitedBy(design, call).flatMap(readsFor)
-    const ownMs = cache.ttlMs + (cache.kind === 'cdn' ? (cache.staleIfErrorMs ?? 0) : 0)
+    const forMs = cache.kind === 'cdn' ? (cache.staleIfErrorMs ?? 0) : 0
+    const failing =
+      forMs > 0 ? awaitedBy(design, call).find(({ at }) => hasErrors(findComponent(design, at))) : undefined
+    const expired = failing && { expired: { cdn: cache.id, failing: failing.at, forMs } }
+    const ownMs = cache.ttlMs + forMs
     const depth = 1 + Math.max(0, ...inner.map((one) => one.depth))
     const keptMs = ownMs + Math.max(0, ...inner.map((one) => one.keptMs))
     const lagMs = Math.max(...databases.map(lagOf))
     const behind = stalestOf([{ caches: [], lagMs }, ...inner.map((one) => one.stalest)]) as Chain
-    const stalest = { ...behind, caches: [cache, ...behind.caches] }
+    const stalest = { ...behind, ...expired, caches: [cache, ...behind.caches] }
     return [{ ...read, databases, depth, keptMs, lagMs, stalest }]
   }
 

@@ -61,7 +61,7 @@ export function objectivesById({ objectives }: Design): ReadonlyMap<string, Obje
   return byId
 }
 
-/** The objectives that cannot hold, because TTLs and lags add up to more than they allow. */
+/** The objectives that cannot hold, because TTLs and lags reach what they allow. */
 export function outlastedIds(design: Design): string[] {
   return [...objectivesById(design)].flatMap(([id, objective]) => (isOutlasted(design, objective) ? id : []))
 }

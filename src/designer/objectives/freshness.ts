@@ -20,15 +20,18 @@ import { formatMs } from './wording.ts'
 /** The share of the allowed staleness that goes to TTLs. The rest is for the time that a read takes to reach an entry. */
 const TTL_SHARE = 0.5
 
-/** Returns the chain whose TTLs and lag exceed the limit by the most, if any does. A stale read is then only a matter of time. */
+/** Reaching the limit counts as exceeding it, since a response is already old when it is stored or read. */
+const reaches = (ms: number, staleMs: number): boolean => ms > 0 && ms >= staleMs
+
+/** Returns the chain whose entries can be the furthest out of date, if they reach the limit. */
 function findLongChain(design: Design, staleMs: number): Chain | undefined {
   const chain = stalestOf(changingReadsOf(withoutIdleRoutes(design)).map(({ stalest }) => stalest))
-  return chain && stalenessOfChain(chain) > staleMs ? chain : undefined
+  return chain && reaches(stalenessOfChain(chain), staleMs) ? chain : undefined
 }
 
 /** Reads go to any replica, so a lag can exceed the limit without the help of a cache. */
 function findLongLag(design: Design, staleMs: number): Database | undefined {
-  return changingDatabasesOf(withoutIdleRoutes(design)).find((database) => lagOf(database) > staleMs)
+  return changingDatabasesOf(withoutIdleRoutes(design)).find((database) => reaches(lagOf(database), staleMs))
 }
 
 /** A design without any traffic is there for manual requests, which can take every route. */
@@ -42,7 +45,7 @@ function withoutIdleRoutes(design: Design): Design {
   return { ...design, components }
 }
 
-/** True if TTLs and lags add up to more than the objective allows, so that only luck lets a run meet it. */
+/** True if TTLs and lags add up to what the objective allows, or more, so that only luck lets a run meet it. */
 export function isOutlasted(design: Design, objective: Objective): boolean {
   if (objective.kind !== 'fresh-reads') return false
   return Boolean(findLongChain(design, objective.staleMs) ?? findLongLag(design, objective.staleMs))
@@ -76,12 +79,14 @@ export function findShorterTtl(design: Design, staleMs: number): ShorterTtl | un
   return { ttlMs: roundTimeout(limitMs, Math.floor), caches: [...new Set(caches)] }
 }
 
-/** Says why no TTL is short enough, if none is. */
+/** Says why no TTL is short enough, if none is, or what else keeps entries too long. */
 export function obstacleToFreshReads(design: Design, staleMs: number): LocalizedText | null {
   const hopeless = changingReadsOf(design).filter((read) => longestTtlMs(read, staleMs) < 1)
   const lagging = hopeless.find(({ lagMs }) => lagMs > 0)
   if (lagging && staleMs > 0) return lagLeavesNoTtl(lagging.cache.id)
-  return hopeless[0] ? neverInvalidated(hopeless[0].cache.id) : null
+  if (hopeless[0]) return neverInvalidated(hopeless[0].cache.id)
+  const expired = findLongChain(design, staleMs)?.expired
+  return expired ? adviseNoExpired(expired.cdn) : null
 }
 
 /** Says why an objective that `isOutlasted` cannot hold, and what to change. Returns nothing for any other. */
@@ -93,9 +98,11 @@ export function describeOutlasted(design: Design, objective: Objective): Localiz
     const database = findLongLag(design, staleMs)
     return database && nameComponents(describeLongLag(database, staleMs), design)
   }
+  const { expired, ...fresh } = chain
   const shorter = findShorterTtl(design, staleMs)
-  const advice = shorter ? adviseTtl(shorter) : obstacleToFreshReads(design, staleMs)
-  return nameComponents(joinSentences([describeLongChain(chain, staleMs), advice]), design)
+  const ttlAdvice = shorter ? adviseTtl(shorter) : obstacleToFreshReads(design, staleMs)
+  const advice = [reaches(stalenessOfChain(fresh), staleMs) && ttlAdvice, expired && adviseNoExpired(expired.cdn)]
+  return nameComponents(joinSentences([describeLongChain(chain, staleMs), ...advice]), design)
 }
 
 function describeLongChain(chain: Chain, staleMs: number): LocalizedText {
@@ -103,6 +110,10 @@ function describeLongChain(chain: Chain, staleMs: number): LocalizedText {
   const kept = formatMs(stalenessOfChain(chain))
   const parts = joinPhrases([
     ...inner.map((cache) => ({ en: `the TTL of ${cache}`, fr: `le TTL de ${cache}` })),
+    chain.expired && {
+      en: `“Serve stale on error” (staleIfErrorMs), which the errors of @${chain.expired.failing} set off`,
+      fr: `«\u202fCopie périmée si erreur\u202f» (staleIfErrorMs), que déclenchent les erreurs de @${chain.expired.failing}`,
+    },
     chain.lagMs > 0 && { en: 'the lag of a standby', fr: 'le retard d’un réplica de secours' },
   ])
   const fact = parts.en
@@ -130,8 +141,8 @@ function describeLongLag(database: Database, staleMs: number): LocalizedText {
 function exceedsLimit(fact: LocalizedText, staleMs: number): LocalizedText {
   const limit = formatMs(staleMs)
   return {
-    en: `${fact.en}, but the objective allows ${limit.en} of staleness, so a stale read is only a matter of time.`,
-    fr: `${fact.fr}, alors que l’objectif tolère ${limit.fr} de retard\u00a0: une lecture périmée finira donc par se produire.`,
+    en: `${fact.en}, and the objective allows ${limit.en} of staleness, so an answer can be older than that.`,
+    fr: `${fact.fr}, et l’objectif tolère ${limit.fr} de retard\u00a0: une réponse peut donc dépasser cette limite.`,
   }
 }
 
@@ -139,6 +150,13 @@ function adviseTtl({ ttlMs, caches }: ShorterTtl): LocalizedText {
   const names = joinPhrases(caches.map((id) => inBoth(() => `@${id}`)))
   const ttl = formatMs(ttlMs)
   return { en: `Try a TTL of ${ttl.en} for ${names.en}.`, fr: `Essayez un TTL de ${ttl.fr} pour ${names.fr}.` }
+}
+
+function adviseNoExpired(cdn: string): LocalizedText {
+  return {
+    en: `Turn off “Serve stale on error” for @${cdn}.`,
+    fr: `Désactivez «\u202fCopie périmée si erreur\u202f» pour @${cdn}.`,
+  }
 }
 
 function neverInvalidated(id: string): LocalizedText {

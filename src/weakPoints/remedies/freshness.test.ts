@@ -63,7 +63,7 @@ describe('stale entries', { tags: 'long' }, () => {
     const { verdicts, tooFewRequests } = await tryCase(shop(300_000))
     expect([verdicts['fresh-reads'], tooFewRequests[0]?.en]).toEqual([
       'untested',
-      expect.stringContaining('only a matter of time'),
+      expect.stringContaining('can be older than that'),
     ])
   })
 })

@@ -412,9 +412,7 @@ test('a cache that outlasts its objective gets no tick, and its cure no arrow @e
   await dropFile(page, 'lucky.json', cached(100_000))
   await showTab(page, 'Weak points')
   await expect(panel).toContainText('With =, every objective is met, except the one on stale reads.')
-  await expect(panel.getByText(/a stale read is only a matter of time\. Try a TTL of 200\sms for outer\./)).toHaveCount(
-    1,
-  )
+  await expect(panel.getByText(/an answer can be older than that\. Try a TTL of 200\sms for outer\./)).toHaveCount(1)
   await expect(panel.getByRole('button', { name: /objectives met/ })).toHaveCount(0)
 
   await dropFile(page, 'stale.json', cached(2))
