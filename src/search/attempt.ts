@@ -125,7 +125,7 @@ export async function runAttempt({ rules, ...target }: Attempt): Promise<Attempt
 }
 
 function findInstanceCoverage({ roles }: Pattern, { trace, topology }: Simulation): Coverage {
-  const nodes = topology.nodes.filter(({ role }) => roles[role]?.instances?.standsAlone)
+  const nodes = topology.nodes.filter(({ role }) => roles[role]?.instances?.guidesSearch)
   return instanceCoverageOf(trace, new Map(nodes.map(({ id, role }) => [id, role])))
 }
 

@@ -8,6 +8,7 @@ export const groupInstances: Instances = {
   title: { en: 'Group', fr: 'Groupe' },
   machine: groupMachine,
   standsAlone: true,
+  guidesSearch: true,
   opensFrom: ['consumer'],
   // The topology gives each group a line of its own.
   instanceOf: ({ line }) => line,

@@ -11,6 +11,7 @@ export const decreeInstances: Instances = {
   name: () => TITLE,
   machine: decreeMachine,
   standsAlone: true,
+  guidesSearch: true,
   describeValues: ({ promised, acceptedBallot: ballot, acceptedValue: value }: AcceptorState) => [
     promised > 0
       ? { en: `promise: ballot ${promised}`, fr: `promesse : scrutin ${promised}` }

@@ -8,6 +8,7 @@ const TRANSACTION = {
   title: { en: 'Transaction', fr: 'Transaction' },
   name: (id) => ({ en: `Transaction t${id}`, fr: `Transaction t${id}` }),
   standsAlone: true,
+  guidesSearch: true,
 } satisfies Partial<Instances>
 
 const ENDS: Instances['states'] = {
