@@ -1,7 +1,7 @@
 // The statechart of one transaction at the coordinator, which runs an instance of it for each. It is the coordinator's figure in
 // Özsu and Valduriez, with the wait for acknowledgements drawn as states. Section numbers are those of coordinator.ts.
 import { setup } from 'xstate'
-import { instanceChart, reducerActions } from '../../../pattern-parts/node/instances.ts'
+import { instanceChart, reducerActions, type StateOf } from '../../../pattern-parts/node/instances.ts'
 
 interface TransactionContext {
   /** The participants whose vote is missing or, after the decision, whose acknowledgement is. */
@@ -67,5 +67,7 @@ export const transactionMachine = setup({
     aborted: { type: 'final', entry: 'end' },
   },
 })
+
+export type TransactionState = StateOf<typeof transactionMachine>
 
 export const transactionChart = instanceChart(transactionMachine, ACTIONS)
