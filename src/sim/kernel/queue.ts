@@ -1,5 +1,6 @@
 // The event queue: a binary min-heap ordered by time, then by sequence number.
-// It is our own because traces depend on its order, which a library could change in any release.
+// That order is total, so any heap would give the same traces. This one is a plain array, which a checkpoint copies with the
+// rest of the world, and from which cancelled timers are filtered.
 
 export interface Timed {
   readonly at: number
