@@ -244,7 +244,6 @@ test('without keys, the service’s own chart comes first, and says why there is
   const lab = labOf(page)
   await lab.open('#/idempotence?key=off&at=1s')
   await lab.node('service').press('Enter')
-  await lab.showStatechart()
   await expect(lab.inspector.getByRole('figure')).toHaveAccessibleName('Statechart of the service')
   await expect(lab.inspector).toContainText('The requests have no key.')
 })

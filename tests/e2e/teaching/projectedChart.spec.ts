@@ -183,14 +183,19 @@ test('a crash at the instant of the commit keeps the decision', async ({ page })
   const coordinator = node(/^Coordinator, /)
   await startWhatIf(page, 'two-phase-commit?story=all-or-nothing&step=prepare')
   await choose(coordinator, STATECHART)
-  await expect(async () => {
+  await expect(told).toContainText('Last transition')
+  for (
+    let step = (await told.textContent()) ?? '';
+    !step.includes('→ commit decided');
+    step = (await told.textContent()) ?? ''
+  ) {
     await page.keyboard.press('PageDown')
-    expect(await told.textContent()).toContain('→ committing')
-  }).toPass()
+    await expect(told).not.toHaveText(step)
+  }
   await choose(coordinator, /^Crash/)
-  await expect(told).toContainText('committing → crashed')
+  await expect(told).toContainText('commit decided → node crashed')
   await choose(coordinator, /^Restart/)
-  await expect(current).toHaveAccessibleName(/^committing/)
+  await expect(current).toHaveAccessibleName(/^commit decided/)
 })
 
 test('a proposer’s chart gives its ballot and its counts', async ({ page }) => {
