@@ -28,3 +28,10 @@ test.each([
   }
   expect(describePicture(picture, sample)).toContain(description)
 })
+
+test('a storage that is down keeps its token and its count', () => {
+  const spec = situationSpec(pattern, 'overslept')
+  const interventions = [...(spec.interventions ?? []), 'crash storage at 17200ms']
+  const sample = finalSample(pattern, { ...spec, interventions, untilMs: 17_300 })
+  expect(describePicture(picture, sample)).toContain('accepts tokens ≥ 34, count = 3')
+})

@@ -38,7 +38,7 @@ import type { SplitBrainSettings } from '../parameters.ts'
 import { sellerFields } from '../protocol/leadership.ts'
 import { lockFields } from '../protocol/lock.ts'
 import { BEFORE_FIRST_TOKEN } from '../protocol/messages.ts'
-import { storageFields } from '../protocol/storage.ts'
+import { LEDGER_KEY, ledgerRecords, storageFields } from '../protocol/storage.ts'
 import type { SplitBrainTrace } from '../protocol/trace.ts'
 import { type Sales, salesFold, WRITES_SHOWN } from './sales.ts'
 
@@ -81,9 +81,12 @@ function tokenOf({ snapshot }: Props, id: string): number | undefined {
   return server?.state === 'leader' ? sellerFields.of(server).token : undefined
 }
 
-/** What the storage shows. It has no token until a leader has contacted it. */
+/** What the storage shows. It has no token until a leader has contacted it. While it is down, its disk still has its ledger. */
 function storageOf({ snapshot }: Props) {
-  const { token = BEFORE_FIRST_TOKEN, sold = 0, forgotten = 0 } = storageFields.of(snapshot.nodes.storage)
+  const { storage } = snapshot.nodes
+  const ledger = storage?.status === 'crashed' && ledgerRecords.read(LEDGER_KEY, storage.disk[LEDGER_KEY]?.value)
+  const fields = ledger ? storageFields.show({ ledger }) : storageFields.of(storage)
+  const { token = BEFORE_FIRST_TOKEN, sold = 0, forgotten = 0 } = fields
   return { token: token === BEFORE_FIRST_TOKEN ? undefined : token, sold, lost: forgotten }
 }
 

@@ -76,7 +76,7 @@ export const storageMachine = reducerMachine<Storage, Received<Read | Write>, Sp
   },
 })
 
-export const storageFields = shownFields(({ ledger }: Storage) => ({
+export const storageFields = shownFields(({ ledger }: Pick<Storage, 'ledger'>) => ({
   token: ledger.token,
   sold: ledger.sold,
   forgotten: countForgotten(ledger),

@@ -138,7 +138,12 @@ const reversedDecisions: Captions<PersistentMap<boolean>, TwoPhaseTrace> = {
 
 const doubtCaptions = captionsFromFold<Disks, TwoPhaseTrace>(disksFold, (event, { doubts }) => {
   if (event.type === 'node.crashed' && event.node === COORDINATOR && doubts.length > 0)
-    return { node: COORDINATOR, says: describeCrash(doubts) }
+    return {
+      node: COORDINATOR,
+      says: describeCrash(doubts),
+      // A decision that had already left still arrives.
+      staysTrue: (later) => doubts.every((doubt) => later.doubts.includes(doubt)),
+    }
   if (event.type !== 'message.sent' || event.message.type !== 'DECISION_REQUEST') return null
   const { t, from: node, message } = event
   const doubt = doubts.find((other) => other.node === node && other.tx === message.tx)

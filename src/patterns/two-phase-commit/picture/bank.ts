@@ -27,6 +27,7 @@ import { formatEuros } from '../../../text/numbers.ts'
 import { accountsAt, balanceOnDisk, OPENING_BALANCE, participantsOf } from '../protocol/accounts.ts'
 import { namesInQueue, queueLength } from '../protocol/lockQueue.ts'
 import { recordOf } from '../protocol/log.ts'
+import { isDecision } from '../protocol/messages.ts'
 import { inDoubt, lockHolder, participantFields } from '../protocol/participant.ts'
 import { lockedSince, logOf, type Props, txOf } from './records.ts'
 import { transferToken } from './tokens.ts'
@@ -66,10 +67,12 @@ export function accountsShown({ snapshot, topology, settings }: Props, id: strin
 }
 
 /** Returns how long the bank has been in doubt (µs) if the decision is overdue or cannot come, and otherwise 0. */
-export function blockedFor({ snapshot: { nodes }, settings, t }: Props, id: string): number {
+export function blockedFor({ snapshot: { nodes, flights }, settings, t }: Props, id: string): number {
   const bank = nodes[id]
   const waitedUs = t - ((bank && lockedSince(bank)) ?? t)
-  return nodes.coordinator?.status === 'crashed' || waitedUs > settings.voteTimeout * US_PER_MS ? waitedUs : 0
+  const isComing = () => [...flights.values()].some(({ to, message }) => to === id && isDecision(message))
+  const cannotCome = nodes.coordinator?.status === 'crashed' && !isComing()
+  return cannotCome || waitedUs > settings.voteTimeout * US_PER_MS ? waitedUs : 0
 }
 
 /** Says that the bank is in doubt, or else how its part of the transfer has ended. */

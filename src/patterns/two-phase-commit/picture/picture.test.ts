@@ -5,6 +5,7 @@ import { toRecordedRun } from '../../../../tests/patterns/pictures.ts'
 import type { Drawing } from '../../../drawing/compose.ts'
 import { simulateSpec, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
+import { TRANSFER } from '../content/situations.ts'
 import pattern from '../pattern.ts'
 import { picture } from './picture.tsx'
 
@@ -73,4 +74,15 @@ test('banks that disagree say so, beside the money that is lost', () => {
     expect(textsOf(drawing, 'p2')).toContain('aborted t1')
     expect(textsOf(drawing, 'damage')).toEqual(['€100', 'lost'])
   }
+})
+
+test.each([
+  ['before its decision leaves', '168ms', true],
+  ['just after it has left', '170.001ms', false],
+])('whether banks are blocked by a coordinator that crashes %s', (_, at, isBlocked) => {
+  const spec = situationSpec(pattern, 'nobody-knows')
+  const interventions = [TRANSFER, `crash coordinator at ${at}`]
+  const recorded = toRecordedRun(pattern, simulateSpec(pattern, { ...spec, interventions }))
+  for (const { shapes } of drawSample(picture, { recorded, t: 175 * US_PER_MS }))
+    expect(shapes.some(({ text }) => text?.content.includes('blocked'))).toBe(isBlocked)
 })
