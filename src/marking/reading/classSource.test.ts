@@ -29,6 +29,20 @@ test.each([
 })
 
 test.each([
+  ['Windows Explorer, in code page 437', Buffer.from('Zo\x82 Lef\x8avre', 'latin1')],
+  ['macOS, in UTF-8', Buffer.from('Zoé Lefèvre'.normalize('NFD'))],
+])('reads a name that is written with no mention of its encoding by %s', async (_, name) => {
+  const placeholder = 'x'.repeat(name.length)
+  const zip = Buffer.from(await buildArchive({ [`${placeholder}_4_assignsubmission_file/link.txt`]: LINK }))
+  // The name and the flags are both in the file's own header and in the central directory.
+  for (const start of [zip.indexOf(placeholder), zip.lastIndexOf(placeholder)]) zip.set(name, start)
+  for (const flags of [6, zip.indexOf('PK\x01\x02') + 8]) zip.writeUInt16LE(0, flags)
+  const worksheet = 'Identifier,Full name,Grade,Last modified (grade)\nParticipant 4,Zoé Lefèvre,,-'
+  expect((await read(zip)).submissions).toMatchObject([{ name: 'Zoé Lefèvre' }])
+  expect((await read(zip, worksheet)).submissions).toMatchObject([{ name: 'Zoé Lefèvre', links: findLinks(LINK) }])
+})
+
+test.each([
   [`<p>${HTML_LINK}<br>term=3 wins</p>`, 'term=3 wins'],
   [`<p><a class="x" href='${HTML_LINK.replaceAll('&', '&amp;')}'>Here</a>, as 1 &lt; 2.</p>`, 'Here, as 1 < 2.'],
   [`<p><a href="${HTML_LINK}">${HTML_LINK}</a></p>`, ''],

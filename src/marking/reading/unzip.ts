@@ -1,5 +1,4 @@
 // Lists a ZIP archive without unpacking it. Workbooks and Moodle's downloads are both read through it.
-import { decodeClassText } from '../../runs/files/decodeText.ts'
 import { InputError } from '../inputError.ts'
 import * as texts from '../texts.ts'
 
@@ -28,8 +27,6 @@ export async function listZip(archive: Blob | Uint8Array): Promise<ZipEntry[]> {
     useWebWorkers: false,
     // Nothing is extracted to a disk, so no name can do harm.
     filenameValidation: 'tolerant',
-    // macOS writes its names in UTF-8 without saying so.
-    decodeText: (name) => decodeClassText(name).text,
   })
   const entries = new Map<string, ZipEntry>()
   try {

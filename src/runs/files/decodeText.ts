@@ -14,7 +14,7 @@ export function decodeText(bytes: Uint8Array): { readonly text: string } | { rea
   }
 }
 
-/** For a class's table, archive and students' files only: a French Excel, or an old editor, saves in Windows-1252. */
+/** For a class's table and students' files only: a French Excel, or an old editor, saves in Windows-1252. */
 export function decodeClassText(bytes: Uint8Array): { readonly text: string; readonly isGuessed: boolean } {
   const decoded = decodeText(bytes)
   if ('text' in decoded) return { text: decoded.text, isGuessed: false }
