@@ -49,7 +49,7 @@ test('a former version’s table in UTF-16 gains its byte order mark', () => {
 })
 
 test.each([
-  [SAVED.replace(': 1,', ': 7,'), 'newer version'],
+  [SAVED.replace(': 1,', ': 8,'), 'newer version'],
   [SAVED.slice(0, 200), 'damaged or incomplete'],
   [SAVED.replace('"1,5"', '1.5'), 'damaged or incomplete'],
   [SAVED.replace('AOn/', '???'), 'damaged or incomplete'],
@@ -58,10 +58,14 @@ test.each([
   expect(() => readMarkingFile(Buffer.from(text))).toThrow(message)
 })
 
-test('keeps what the entries were based on, a replaced grade, a damaged file, and the teacher’s two ticks', () => {
+test('keeps what the entries were based on, a replaced grade, what stands for a file that is not loaded, and the teacher’s two ticks', () => {
   const bases = { explanation: { maximum: 2, answer: '0123456789abcdef', submittedAt: 'Monday', typedIn: 'row 3' } }
   const adjustments = { 'participant 7': { points: { explanation: '1' }, comment: '', bases, replacedGrade: '15.00' } }
-  const source = { folder: { name: 'class', files: [{ path: 'a.txt', bytes: null, isDamaged: true as const }] } }
+  const files = [
+    { path: 'a.txt', bytes: null, isDamaged: true as const },
+    { path: 'b.pdf', bytes: null, size: 70_000, checksum: 0xfedc_ba98 },
+  ]
+  const source = { folder: { name: 'class', files } }
   const work = { ...WORK, source, adjustments, missingAsZero: false, choice: { noAttachments: true, ids: ['B'] } }
   expect(readMarkingFile(Buffer.from(writeMarkingFile(work)))).toEqual(work)
 })

@@ -13,9 +13,10 @@ import * as texts from './texts.ts'
 /**
  * Version 2 added the adjustments' `bases` and the choice `noAttachments`, and 3 `replacedGrade` and `isDamaged`. Version 4
  * added `missingAsZero`, and 5 the choice `ids`. Both changed the hashes in the bases: see `formerHashes.ts`.
- * Version 6 added the bases' `typedIn`.
+ * Version 6 added the bases' `typedIn`. Version 7 added the `size` and `checksum` of a file that is not loaded, and the
+ * bases that are `OUTDATED`.
  */
-const FORMAT_VERSION = 6
+const FORMAT_VERSION = 7
 
 export interface MarkingWork {
   readonly source: ClassSource
@@ -70,7 +71,13 @@ const adjustment = z.object({
   replacedGrade: z.string().exactOptional(),
 })
 const folderFile = z
-  .object({ path: z.string(), base64: base64.nullable(), isDamaged: z.literal(true).exactOptional() })
+  .object({
+    path: z.string(),
+    base64: base64.nullable(),
+    isDamaged: z.literal(true).exactOptional(),
+    size: z.int().min(0).exactOptional(),
+    checksum: z.int().exactOptional(),
+  })
   .transform(({ base64: bytes, ...file }) => ({ ...file, bytes }))
 const table = z.object({ name: z.string(), base64 }).transform(({ name, base64: bytes }) => ({ name, bytes }))
 

@@ -45,7 +45,7 @@ export function toEntry(path: string, file: File | null): ZipEntry {
 /** Rejects with an InputError if the class is too large. */
 export async function loadFolder(name: string, entries: readonly ZipEntry[]): Promise<Folder> {
   const ownEntries = entries.filter(isOwnFile)
-  const files = new Map<string, FolderFile[]>(ownEntries.map(({ path }) => [path, [{ path, bytes: null }]]))
+  const files = new Map<string, FolderFile[]>(ownEntries.map((entry) => [entry.path, [leaveUnloaded(entry)]]))
   let total = 0
   for (const group of groupByAllowance(ownEntries)) {
     const allowance = { ...STUDENT_ALLOWANCE }
@@ -73,17 +73,18 @@ async function loadAttachment(entry: ZipEntry, allowance: Allowance): Promise<Fo
   const listed = await listZip(file.bytes).catch((error: unknown) => {
     if (!(error instanceof InputError)) throw error
   })
-  if (!listed) return [{ path, bytes: null, isDamaged: true }]
+  if (!listed) return [{ ...leaveUnloaded(entry), isDamaged: true }]
   const entries = listed.filter(isOwnFile)
-  if (entries.length === 0 || entries.length > MAX_ATTACHED_ARCHIVE_FILES) return [{ path, bytes: null }]
+  if (entries.length === 0 || entries.length > MAX_ATTACHED_ARCHIVE_FILES) return [leaveUnloaded(entry)]
   const files: FolderFile[] = []
   for (const inner of smallestFirst(entries))
     files.push(await load({ ...inner, path: `${path}/${inner.path}` }, 'text', allowance))
   return files
 }
 
-async function load({ path, size, read }: ZipEntry, kind: keyof Allowance, allowance: Allowance): Promise<FolderFile> {
-  if ((kind === 'text' && !TEXT_FILE.test(path)) || size > allowance[kind]) return { path, bytes: null }
+async function load(entry: ZipEntry, kind: keyof Allowance, allowance: Allowance): Promise<FolderFile> {
+  const { path, size, read } = entry
+  if ((kind === 'text' && !TEXT_FILE.test(path)) || size > allowance[kind]) return leaveUnloaded(entry)
   allowance[kind] -= size
   const bytes = new Uint8Array(size)
   let length = 0
@@ -94,8 +95,12 @@ async function load({ path, size, read }: ZipEntry, kind: keyof Allowance, allow
     })
     return { path, bytes }
   } catch {
-    return { path, bytes: null, isDamaged: true }
+    return { ...leaveUnloaded(entry), isDamaged: true }
   }
+}
+
+function leaveUnloaded({ path, size, checksum }: ZipEntry): FolderFile {
+  return { path, bytes: null, ...(Number.isFinite(size) && { size }), ...(checksum !== undefined && { checksum }) }
 }
 
 /** In this order, a large file cannot crowd out a program. */

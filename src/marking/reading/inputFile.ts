@@ -15,6 +15,9 @@ export interface FolderFile {
   readonly bytes: Uint8Array | null
   /** Set if loading it failed. */
   readonly isDamaged?: true
+  /** These stand for the bytes that were not loaded. Only an archive gives a checksum, and an older marking has neither. */
+  readonly size?: number
+  readonly checksum?: number
 }
 
 /** Returns enough of a file to tell its kind. */

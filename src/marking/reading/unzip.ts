@@ -7,6 +7,8 @@ export interface ZipEntry {
   readonly path: string
   /** In bytes, once unpacked. */
   readonly size: number
+  /** The file's CRC-32. A folder gives none. */
+  readonly checksum?: number | undefined
   /** Unpacks the file piece by piece. Rejects if it has a password, or does not match its size and checksum. */
   read(onChunk: (chunk: Uint8Array) => void): Promise<void>
 }
@@ -36,7 +38,7 @@ export async function listZip(archive: Blob | Uint8Array): Promise<ZipEntry[]> {
       if (entries.has(path)) throw new InputError(texts.damagedArchive)
       if (entries.size === MAX_ENTRIES) throw new InputError(texts.tooManyFiles(MAX_ENTRIES))
       const read: ZipEntry['read'] = async (write) => void (await entry.getData(new WritableStream({ write })))
-      entries.set(path, { path, size: entry.uncompressedSize, read })
+      entries.set(path, { path, size: entry.uncompressedSize, checksum: entry.crc32, read })
     }
   } catch (error) {
     throw error instanceof InputError ? error : new InputError(texts.damagedArchive)
