@@ -1,6 +1,6 @@
 // What the teacher enters for a student. Each entry remembers what it was based on, so that it can follow a change of
 // weights, and never applies unnoticed to an answer that the teacher has not seen.
-import { COMMENT, hashAnswer, listUnread } from './hashAnswer.ts'
+import { COMMENT, hashAnswer, listUnread, type MarkedRow } from './hashAnswer.ts'
 import type { Points } from './points.ts'
 import type { Student } from './student.ts'
 
@@ -8,7 +8,7 @@ import type { Student } from './student.ts'
 export interface Basis {
   /** What the part was worth. */
   readonly maximum: number
-  /** A hash of the row's answer to the part. */
+  /** A hash of the row's answer to the part, or `OUTDATED`. */
   readonly answer: string
   /** Moodle's date of the submission, or '' if it was not known. */
   readonly submittedAt: string
@@ -32,6 +32,9 @@ export type Adjustments = Readonly<Record<string, Adjustment>>
 export type Entries = Partial<Pick<Adjustment, 'points' | 'comment'>>
 
 export const NO_ADJUSTMENT: Adjustment = { points: {}, comment: '' }
+
+/** Says that an update brought the row another answer. It also outdates the entries of the rows that are joined to it. */
+export const OUTDATED = 'outdated'
 
 type Row = Pick<Student, 'keys'>
 
@@ -75,11 +78,24 @@ export function listEntered({ points, comment }: Adjustment): string[] {
   return Object.entries({ ...points, [COMMENT]: comment }).flatMap(([id, text]) => (text.trim() ? [id] : []))
 }
 
-/** Returns the parts, and `COMMENT`, whose entries were made for an earlier answer. */
+export function textOf({ points, comment }: Adjustment, id: string): string {
+  return id === COMMENT ? comment : (points[id] ?? '')
+}
+
+/** Sets the entry for one part, or the comment. */
+export function withEntry(adjustment: Adjustment, id: string, text: string, basis: Basis): Adjustment {
+  return {
+    ...adjustment,
+    ...(id === COMMENT ? { comment: text } : { points: { ...adjustment.points, [id]: text } }),
+    bases: { ...adjustment.bases, [id]: basis },
+  }
+}
+
+/** Returns the parts, and `COMMENT`, whose answer in this row is not the one that was marked. */
 export function findOutdated(adjustment: Adjustment, student: Student): string[] {
   const entered = listEntered(adjustment)
   return Object.entries(adjustment.bases ?? {})
-    .filter(([id, basis]) => entered.includes(id) && hasChanged(student, id, basis))
+    .filter(([id, basis]) => basis.answer === OUTDATED || (entered.includes(id) && !isCurrent(basis, id, student)))
     .map(([id]) => id)
 }
 
@@ -105,9 +121,9 @@ function basisOf(student: Student, id: string, maximum: number): Basis {
   return { maximum, answer: hashAnswer(student, id), submittedAt: student.submittedAt ?? '' }
 }
 
-function hasChanged(student: Student, id: string, basis: Basis): boolean {
-  const { submittedAt = '' } = student
-  // Only the date can tell that a file which we do not read was replaced by another of the same name.
+export function isCurrent(basis: Basis, id: string, row: MarkedRow): boolean {
+  const { submittedAt = '' } = row
+  // Up to version 6 of a saved marking, this is how it says that work which we do not read was replaced.
   const isResubmitted = submittedAt !== '' && basis.submittedAt !== '' && submittedAt !== basis.submittedAt
-  return hashAnswer(student, id) !== basis.answer || (isResubmitted && listUnread(student).length > 0)
+  return hashAnswer(row, id) === basis.answer && !(isResubmitted && listUnread(row).length > 0)
 }

@@ -2,7 +2,7 @@
 // words of some doubts. If those words change, keep the former ones here: tests/compat/teachingFiles.test.ts will fail.
 import { deflate, inflate } from '../runs/links/deflate.ts'
 import { ENGINE } from '../sim/run.ts'
-import { type Adjustments, type Basis, storedAdjustmentOf } from './adjustment.ts'
+import { type Adjustments, type Basis, OUTDATED, storedAdjustmentOf } from './adjustment.ts'
 import { otherAddress } from './doubtTexts.ts'
 import { hashAnswer, hashOf, linksFor, wordsFor } from './hashAnswer.ts'
 import { explanationOf } from './reading/explanation.ts'
@@ -21,7 +21,7 @@ export async function findConversions(student: Student, adjustments: Adjustments
   const conversions: Conversion[] = []
   for (const [id, basis] of Object.entries(storedAdjustmentOf(student, adjustments).bases ?? {})) {
     const answer = hashAnswer(student, id)
-    if (basis.answer !== answer && (await listFormerHashes(student, id)).includes(basis.answer))
+    if (![answer, OUTDATED].includes(basis.answer) && (await listFormerHashes(student, id)).includes(basis.answer))
       conversions.push([basis, { ...basis, answer }])
   }
   return conversions

@@ -54,7 +54,7 @@ function areNamesakes(a: Identity, b: Identity): boolean {
 }
 
 /** A student may have a second address or mistype their number, so it takes both to tell one name's rows apart. */
-export function areToldApart(a: Identity, b: Identity): boolean {
+function areToldApart(a: Identity, b: Identity): boolean {
   return identifiersDiffer(a, b, isAddress) && numbersDiffer(a, b)
 }
 

@@ -3,7 +3,7 @@ import { isAttempt, itemsOf, type LinkResult } from './linkResult.ts'
 import { keyOfName } from './reading/names.ts'
 import type { Submission } from './reading/submission.ts'
 
-export interface Student extends Omit<Submission, 'links' | 'hashes' | 'hasAddress' | 'identifiers'> {
+export interface Student extends Omit<Submission, 'links' | 'hashes' | 'hasAddress' | 'identifiers' | 'raw'> {
   readonly solved: readonly string[]
   /** The result for each link. Never empty, because a student without a link gets a placeholder result that says so. */
   readonly links: readonly LinkResult[]

@@ -7,6 +7,7 @@ import {
   type Entries,
   enter,
   findOutdated,
+  listEntered,
   storedAdjustmentOf,
 } from './adjustment.ts'
 import { type Conflict, findConflicts } from './conflict.ts'
@@ -53,13 +54,17 @@ export function adjustmentOf(student: Student, adjustments: Adjustments): Studen
       typed.trim() && !conflicts[id] ? [{ id, typed, basis: bases?.[id] }] : [],
     ),
   )
+  const entered = stored.flatMap(listEntered)
+  const outdated = rowsOf(student).flatMap((row) =>
+    findOutdated(adjustmentInRow(row, rowsOf(student), adjustments), row),
+  )
   const replacedGrade = stored.find((row) => row.replacedGrade)?.replacedGrade
   return {
     points: Object.fromEntries(agreed.map(({ id, typed }) => [id, typed])),
     comment: [...new Set(stored.map(({ comment }) => comment))].filter((comment) => comment !== '').join('\n\n'),
     bases: Object.fromEntries(agreed.flatMap(({ id, basis }) => (basis ? [[id, basis]] : []))),
     conflicts,
-    outdated: rowsOf(student).flatMap((row) => findOutdated(adjustmentInRow(row, rowsOf(student), adjustments), row)),
+    outdated: [...new Set(outdated)].filter((id) => entered.includes(id)),
     ...(replacedGrade && { replacedGrade }),
   }
 }

@@ -14,7 +14,7 @@ const WORDS = 'my answer'
 const DOCUMENT = '%PDF-1.7\n\0\0'
 
 /** Returns the text that stands for an entry where nothing but plain text is kept. */
-function textOf({ item, answer, hasUntouched, hiding }: Entry): string {
+export function textOf({ item, answer, hasUntouched, hiding }: Entry): string {
   const texts = answer && {
     shortened: SHORT_LINK,
     cut: answer.link.slice(0, Math.floor(answer.link.length * (hiding?.share ?? 1))),
@@ -64,6 +64,7 @@ function splitWork(row: Row): { readonly typed: readonly Entry[]; readonly attac
     attached: Object.fromEntries([
       ...programs.map(({ item, answer }) => [item.file, answer?.source]),
       ...uploadsOf(row).map(({ item }) => [`${item.title}.pdf`, DOCUMENT]),
+      ...(row.report ? [['report.pdf', DOCUMENT + row.report]] : []),
     ]),
   }
 }
@@ -90,6 +91,9 @@ function htmlOf(entry: Entry): string {
   return entry.hiding?.way === 'behind words' ? `<a href="${escapeHtml(entry.answer?.link ?? '')}">${text}</a>` : text
 }
 
+export const formatTime = (minutes: number): string =>
+  `${10 + Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`
+
 async function moodle({ rows }: Class): Promise<Files> {
   const students = rows.map((row) => {
     const { typed, attached } = splitWork(row)
@@ -102,9 +106,14 @@ async function moodle({ rows }: Class): Promise<Files> {
     ]
     const status = files.length > 0 ? 'Submitted for grading -  - ' : 'No submission -  - '
     const text = plainText(typed, row).replace(/\s+/g, ' ')
-    return { files, cells: [`Participant ${100 + row.student}`, row.name, row.email, status, '', '20.00', text, '-'] }
+    const date = row.sentAt === undefined ? [] : [`Monday, 4 January 2027, ${formatTime(row.sentAt)}`]
+    const cells = [`Participant ${100 + row.student}`, row.name, row.email, status, '', '20.00', text, '-', ...date]
+    return { files, cells }
   })
-  const headings = 'Identifier,Full name,Email address,Status,Grade,Maximum Grade,Online text,Last modified (grade)'
+  const headings = [
+    'Identifier,Full name,Email address,Status,Grade,Maximum Grade,Online text,Last modified (grade)',
+    ...(rows[0]?.sentAt === undefined ? [] : ['Last modified (submission)']),
+  ].join()
   return {
     'submissions.zip': await buildArchive(Object.fromEntries(students.flatMap(({ files }) => files))),
     'worksheet.csv': csvFormatRows([headings.split(','), ...students.map(({ cells }) => cells)]),
@@ -124,6 +133,9 @@ export const FORMATS = {
 export type Format = keyof typeof FORMATS
 
 export async function toSource(drawn: Class, format: Format): Promise<ClassSource> {
-  const files = await FORMATS[format](drawn)
+  return readFiles(await FORMATS[format](drawn))
+}
+
+export function readFiles(files: Files): Promise<ClassSource> {
   return toClassSource(Object.entries(files).map(([name, content]) => toInputFile(name, content)))
 }

@@ -48,6 +48,10 @@ export interface Row {
   readonly number: string
   readonly entries: readonly Entry[]
   readonly remark: string
+  /** The text of an attached report. */
+  readonly report?: string
+  /** When it was sent, in minutes since 10:00. */
+  readonly sentAt?: number
 }
 
 export interface Class {
@@ -101,7 +105,7 @@ const REMARKS = [
   'Sorry, I ran out of time.',
 ]
 
-function entryFor(item: Item): fc.Arbitrary<Entry> {
+export function entryFor(item: Item): fc.Arbitrary<Entry> {
   return fc.record({
     item: fc.constant(item),
     answer: fc.constantFrom(null, ...item.answers),
@@ -250,63 +254,6 @@ export function withHiddenAnswers({ items, rows }: Class): fc.Arbitrary<Class> {
   return fc
     .tuple(...rows.map((row) => fc.tuple(...row.entries.map(hide)).map((entries) => ({ ...row, entries }))))
     .map((hidden) => ({ items, rows: hidden }))
-}
-
-/** What can happen to a row between two exports. */
-const ROW_CHANGES = ['kept', 'removed', 'edited', 'corrected', 'sent again'] as const
-
-export type RowChange = (typeof ROW_CHANGES)[number]
-
-/** A row of a newer export. A new row has no `origin`, and the others have their index in the former one. */
-export interface NewerRow extends Row {
-  readonly origin?: number
-}
-
-const LATE_NAMES = ['Omar Diaz', 'Zoé Lee', 'Ann Roy']
-
-/**
- * Returns a newer export of a class: its rows undergo these changes, late students are added, and it is sorted anew. If
- * `hasIdentifiers`, a late student may be a classmate's namesake.
- */
-export function newerExport(
-  { items, rows }: Class,
-  hasIdentifiers: boolean,
-  changes: readonly RowChange[] = ROW_CHANGES,
-): fc.Arbitrary<NewerRow[]> {
-  const answers = fc.record({ entries: fc.tuple(...items.map(entryFor)), remark: fc.constantFrom(...REMARKS) })
-  const change = (row: NewerRow) => {
-    const corrections: Partial<Row>[] = [
-      { name: `${row.name} Jr` },
-      { name: row.name.replace(/(?<=^.)./, 'x') },
-      { email: row.email.replace('example', 'exmaple') },
-      { number: row.number.replace('27', '72') },
-    ]
-    const { origin: _, ...sameStudent } = row
-    const results: Record<RowChange, fc.Arbitrary<NewerRow[]>> = {
-      kept: fc.constant([row]),
-      removed: fc.constant([]),
-      edited: answers.map((edit) => [{ ...row, ...edit }]),
-      corrected: fc.constantFrom(...corrections).map((correction) => [{ ...row, ...correction }]),
-      'sent again': answers.map((again) => [row, { ...sameStudent, ...again }]),
-    }
-    return fc.oneof(results.kept, ...changes.map((name) => results[name]))
-  }
-  const late = LATE_NAMES.map((ownName, index) => {
-    const student = 100 + index
-    const identity = { student, email: `late${index}@example.edu`, number: String(20_270_100 + student) }
-    const name = fc.constantFrom(ownName, ...(hasIdentifiers ? rows.slice(0, 1).map((row) => row.name) : []))
-    // A late student often hands in the same links as a classmate.
-    const work = fc.oneof(answers, fc.constantFrom(...rows.map(({ entries, remark }) => ({ entries, remark }))))
-    return fc.array(
-      fc.tuple(name, work).map(([name, own]) => ({ ...identity, name, ...own })),
-      { maxLength: 1 },
-    )
-  })
-  return fc
-    .tuple(...rows.map((row, origin) => change({ ...row, origin })), ...late)
-    .map((lists): NewerRow[] => lists.flat())
-    .filter((newer) => newer.length > 1 && newer.some(({ entries }) => entries.some(({ answer }) => answer)))
-    .chain((newer) => fc.shuffledSubarray(newer, { minLength: newer.length }))
 }
 
 /** Returns each row's true marks, with null where its student attempted nothing. */

@@ -1,6 +1,6 @@
 // Tests each rule by which a newer file updates a class, and what the teacher is asked.
 import { csvFormatRows } from 'd3-dsv'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { confirmOutdated, type Entries } from '../../src/marking/adjustment.ts'
 import type { MarkingWork } from '../../src/marking/markingFile.ts'
 import { EXPLANATION } from '../../src/marking/points.ts'
@@ -8,10 +8,10 @@ import type { FileChoice } from '../../src/marking/reading/classFile.ts'
 import { toClassSource } from '../../src/marking/reading/classSource.ts'
 import type { Student } from '../../src/marking/student.ts'
 import { adjustmentOf, changeAdjustment, enterForStudent } from '../../src/marking/studentAdjustment.ts'
-import { applyUpdate, listLosses, needsConsent, prepareUpdate } from '../../src/marking/update/classUpdate.ts'
 import { buildArchive } from '../tools/archive.ts'
 import { buildWorkbook, toInputFile } from '../tools/workbook.ts'
-import { markSource, markSubmissions } from './markSource.ts'
+import { markSource } from './markSource.ts'
+import { updateWork } from './updateWork.ts'
 
 const [ITEM, OTHER_ITEM] = ['leader-election/two-leaders', 'leader-election/tenth-term']
 const START = 'https://example.edu/#/leader-election?challenge='
@@ -55,28 +55,32 @@ async function enter(work: MarkingWork, ...entries: readonly (string | Entries)[
 
 const ENTRY_SIGNS = { none: '', kept: '=', deleted: '*' }
 
-/** Agrees to the update. `removed` names the rows without a partner, with the sign of their entries and `>` before an offer. */
-async function update(work: MarkingWork, file: File, acceptsOffers = false) {
-  const source = await toSource(file)
-  const prepared = await prepareUpdate(work, source, markSubmissions)
-  const losses = listLosses(prepared, work.adjustments)
-  const moved = losses.removed.flatMap(({ submission, partner }) => (acceptsOffers && partner ? [submission] : []))
-  const { adjustments, counts } = applyUpdate(prepared, work.adjustments, moved)
-  const removed = losses.removed.map(
-    ({ submission, entries, partner }) =>
-      `${submission.name}${ENTRY_SIGNS[entries]}${partner ? ` > ${partner.name}` : ''}`,
-  )
-  const updated = { ...work, source, choice: prepared.choice, adjustments }
-  return { ...prepared, ...losses, work: updated, counts, removed, isAsked: needsConsent(prepared, losses) }
+/**
+ * Agrees to the update, and moves the entries of the removed rows to the new rows with the numbers in `targets`. `removed`
+ * names the rows without a partner, with the sign of their entries and, after `>`, the rows to which those can be moved.
+ */
+async function update(work: MarkingWork, file: File, targets: readonly number[] = []) {
+  const result = await updateWork(work, await toSource(file), (_, index) => targets[index])
+  const removed = result.removed.map(({ submission, entries, candidates }) => {
+    const names = entries === 'none' ? '' : candidates.map((other) => other.submission.name).join(', ')
+    return `${submission.name}${ENTRY_SIGNS[entries]}${names && ` > ${names}`}`
+  })
+  return { ...result, removed }
 }
 
-/** Writes each row's points for `ITEM`, with `-` for none and `!` after outdated ones. */
-async function print(work: MarkingWork): Promise<string> {
+/** Writes each row's points for a part, with `-` for none and `!` after outdated ones. */
+async function print(work: MarkingWork, id = ITEM): Promise<string> {
   const adjustments = (await mark(work)).map((student) => adjustmentOf(student, work.adjustments))
-  return adjustments
-    .map(({ points, outdated }) => (points[ITEM] ?? '-') + (outdated.includes(ITEM) ? '!' : ''))
-    .join(' ')
+  return adjustments.map(({ points, outdated }) => (points[id] ?? '-') + (outdated.includes(id) ? '!' : '')).join(' ')
 }
+
+/** Gives each row its position as its points for `ITEM` and for the explanation. */
+async function enterInAll(work: MarkingWork): Promise<MarkingWork> {
+  const texts = (await mark(work)).map((_, index) => String(index + 1))
+  return enter(work, ...texts.map((text) => ({ points: { [ITEM]: text, [EXPLANATION]: text } })))
+}
+
+const printBoth = async (work: MarkingWork) => `${await print(work)} | ${await print(work, EXPLANATION)}`
 
 const ANN = 'Ann Reed;a@x.test;2101;solved'
 const BOB = 'Bob Hale;b@x.test;2102;solved'
@@ -89,17 +93,40 @@ test.each([
   ['two corrected names with one link', ['Rob Hail;b@x.test;;solved', 'Anne Read;;2101;solved', CY], '2 1 3', []],
   ['a corrected address', [BOB, 'A. Reed;ann@x.test;2101;solved', CY], '2 1 3', []],
   ['no more identifiers', ['Bob Hale;;;solved', 'Ann Reed;;;solved', CY], '2 1 3', []],
+  [
+    'swapped addresses and numbers',
+    ['Bob Hale;a@x.test;2101;solved', 'Ann Reed;b@x.test;2102;solved', CY],
+    '- - 3',
+    ['Ann Reed* > Bob Hale, Ann Reed', 'Bob Hale* > Bob Hale, Ann Reed'],
+  ],
+  [
+    'a sibling with the same address and link',
+    ['Tom Reed;a@x.test;2104;solved', BOB, CY],
+    '- 2 3',
+    ['Ann Reed* > Tom Reed'],
+  ],
+  ['a classmate with the same number and link', ['Di Orr;;2101;solved', BOB, CY], '- 2 3', ['Ann Reed* > Di Orr']],
   ['a removed row', [BOB, CY], '2 3', ['Ann Reed*']],
   ['another student with the same link', ['Di Orr;d@x.test;2104;solved', BOB, CY], '- 2 3', ['Ann Reed* > Di Orr']],
   ['a namesake with the same link', ['Ann Reed;d@x.test;2104;solved', BOB, CY], '- 2 3', ['Ann Reed* > Ann Reed']],
-  ['a corrected name and an edited answer', ['Anne Reed;a@x.test;2101;failed', BOB, CY], '- 2 3', ['Ann Reed*']],
+  [
+    'a corrected name and an edited answer',
+    ['Anne Reed;a@x.test;2101;failed', BOB, CY],
+    '- 2 3',
+    ['Ann Reed* > Anne Reed'],
+  ],
   [
     'two rows that could each be the edit',
     ['Cy Dunn;c@x.test;2103;solved', 'Cy Dunn;c@x.test;2103;other', ANN, BOB],
     '- - 1 2',
-    ['Cy Dunn*'],
+    ['Cy Dunn* > Cy Dunn, Cy Dunn'],
   ],
-  ['two rows that could each be the correction', ['Cy;;;failed', 'Dunn;;;failed', ANN, BOB], '- - 1 2', ['Cy Dunn*']],
+  [
+    'two rows that could each be the correction',
+    ['Cy;;;failed', 'Dunn;;;failed', ANN, BOB],
+    '- - 1 2',
+    ['Cy Dunn* > Cy, Dunn'],
+  ],
 ])('a newer form has %s', async (_, rows, entries, removed) => {
   const result = await update(await enter(await open(form(ANN, BOB, CY)), '1', '2', '3'), form(...rows))
   expect(await print(result.work)).toBe(entries)
@@ -119,8 +146,8 @@ test('each row is counted once, and a removed row is named even without entries'
 test('the entries of a mistyped name move only if the teacher says so', async () => {
   const work = await enter(await open(table('Name;Link', 'Jhon;solved', 'Bob;failed', 'Cy;failed')), '1', '2')
   const newer = table('Name;Link', 'Bob;failed', 'Cy;failed', 'John;solved', 'Di;other')
-  const [declined, accepted] = [await update(work, newer), await update(work, newer, true)]
-  expect(declined.removed).toEqual(['Jhon* > John'])
+  const [declined, accepted] = [await update(work, newer), await update(work, newer, [4])]
+  expect(declined.removed).toEqual(['Jhon* > John, Di'])
   expect([await print(declined.work), await print(accepted.work)]).toEqual(['2 - - -', '2 - 1 -'])
   expect(accepted.counts).toEqual({ added: 1, changed: 1, removed: 0, unchanged: 2 })
 })
@@ -193,13 +220,13 @@ test('a new answer stays unseen if another identifier separates one of its stude
   expect(await print(choose(result.work, { ids: ['B'] }))).toBe('1 1! 1!')
 })
 
-test('an entry that was kept for a new row stays when the first row is removed', async () => {
+test('an entry stays with a new row when the first is removed, and is outdated, since either may have earned it', async () => {
   const again = 'Ann Reed;a@x.test;2101;failed'
   const { work } = await update(await enter(await open(form(ANN, BOB, CY)), '1'), form(ANN, BOB, CY, again))
   const [ann] = await mark(work)
   const kept = { ...work, adjustments: changeAdjustment(ann as Student, work.adjustments, confirmOutdated) }
   expect(await print(kept)).toBe('1 - - 1')
-  expect(await print((await update(kept, form(BOB, CY, again))).work)).toBe('- - 1')
+  expect(await print((await update(kept, form(BOB, CY, again))).work)).toBe('- - 1!')
   expect(await print((await update(work, form(BOB, CY, again))).work)).toBe('- - 1!')
 })
 
@@ -227,7 +254,7 @@ test('what was typed for two joined names follows the row in which it was typed,
   const [ann, bob] = ['Ann Reed;;2101;solved', 'Bob Hale;;2101;failed']
   const work = await enter(await open(form(ann, bob, CY), { ids: ['C'] }), '1')
   expect(await print((await update(work, form(CY, bob, ann))).work)).toBe('- 1 1')
-  expect(await print((await update(work, form('Bob Hale;;2102;failed', ann, CY))).work)).toBe('- 1 -')
+  expect(await print((await update(work, form('Bob Hale;;2102;failed', ann, CY))).work)).toBe('- 1! -')
   expect(await print((await update(work, form('Di Orr;;2101;other', bob, CY))).work)).toBe('- - -')
 })
 
@@ -318,4 +345,224 @@ test('entries that were made under other columns are asked about, and pass to no
   const result = await update(choose(lines, { names: ['A'], links: ['B'] }), `Bob\t${SOLVED}\nAnn\t${SOLVED}`)
   expect(result).toMatchObject({ hasStrayEntries: true, isAsked: true })
   expect(await print(choose(result.work, {}))).toBe('- -')
+})
+
+const [OUTDATED_WORDS, OUTDATED, LIVE] = ['1 2 3 | 1! 2 3', '1! 2 3 | 1! 2 3', '1 2 3 | 1 2 3']
+
+test.each([
+  ['other symbols', 'Why', 'solved;if votes < n/2, after 1.5 s', 'solved;if votes > n/2, after 15 s', OUTDATED_WORDS],
+  ['one symbol', 'Q2', 'solved;<', 'solved;>', OUTDATED_WORDS],
+  ['a symbol for a question mark', 'Q2', 'solved;?', 'solved;≥', OUTDATED_WORDS],
+  ['another short answer', 'Q2', 'solved;split brain', 'solved;network partition', OUTDATED_WORDS],
+  ['another number', 'Q2', 'solved;1,500', 'solved;1.5', OUTDATED_WORDS],
+  ['another order of three nodes', 'Q2', 'solved;1-2-10', 'solved;2-1-10', OUTDATED_WORDS],
+  ['another date', 'Q2', 'solved;2027-01-08', 'solved;2027-01-09', OUTDATED_WORDS],
+  ['another address', 'Why', 'https://drive.test/1;It splits.', 'https://drive.test/2;It splits.', OUTDATED],
+  ['another address beside a link', 'File', 'solved;https://drive.test/1', 'solved;https://drive.test/2', OUTDATED],
+  ['other faults, typed without a link', 'Why', 'crash n1;It splits.', 'crash n2;It splits.', OUTDATED],
+  ['another link and the same explanation', 'Why', 'solved;It splits.', 'failed;It splits.', '1! 2 3 | 1 2 3'],
+  ['other spaces', 'Why', 'solved;if votes < n/2', 'solved; if  votes<n / 2', LIVE],
+  ['a date in another spelling', 'Q2', 'solved;2027-01-08', 'solved;8/1/2027', LIVE],
+  ['no leading zero', 'Q2', 'solved;007', 'solved;7', LIVE],
+  ['lost what Windows-1252 lacks', 'Why', 'solved;if votes ≥ 3', 'solved;if votes ? 3', LIVE],
+  ['another timestamp', 'Sent', 'solved;2027/01/08 9:00:01', 'solved;2027/01/09 9:30:00', LIVE],
+  ['another group', 'Group', 'solved;A', 'solved;B', LIVE],
+])('a row has %s', async (_, heading, former, newer, entries) => {
+  const withAnn = (cells: string) =>
+    table(`Name;Link;${heading}`, `Ann Reed;${cells}`, 'Bob Hale;other;', 'Cy Dunn;other;')
+  const { work, isAsked } = await update(await enterInAll(await open(withAnn(former))), withAnn(newer))
+  expect([await printBoth(work), isAsked]).toEqual([entries, false])
+})
+
+test.each([
+  ['Notes', 'Sent it by email first, and I accepted it', LIVE],
+  ['Explain your answer', 'It splits.', OUTDATED_WORDS],
+  ['How many leaders?', '2', OUTDATED_WORDS],
+  ['Upload', 'https://drive.test/1', OUTDATED],
+])('a column “%s” is added, and then removed', async (heading, cell, entries) => {
+  const without = form(ANN, BOB, CY)
+  const added = table(`Name;Email;Student number;Link;${heading}`, `${ANN};${cell}`, `${BOB};`, `${CY};`)
+  expect(await printBoth((await update(await enterInAll(await open(without)), added)).work)).toBe(entries)
+  expect(await printBoth((await update(await enterInAll(await open(added)), without)).work)).toBe(entries)
+})
+
+test('the answers under a renamed heading are compared', async () => {
+  const withHeading = (heading: string, cell: string) =>
+    table(`Name;Link;${heading}`, `Ann;solved;${cell}`, 'Bob;solved;quorum', 'Cy;failed;')
+  const work = await enterInAll(await open(withHeading('Theory', 'split brain')))
+  expect(await printBoth((await update(work, withHeading('Part 2', 'two terms'))).work)).toBe(OUTDATED_WORDS)
+})
+
+test('a late remark that changes the guess about its column outdates nothing', async () => {
+  const rows = [
+    'Name;Link;Why;Anything else?',
+    'Ann;solved;It splits.;No',
+    'Bob;solved;Two sides.;Thanks',
+    'Cy;solved;A cut.;No',
+  ]
+  const late = 'Eli;solved;A partition.;I am sorry that this is late because I was ill'
+  const result = await update(await enterInAll(await open(table(...rows))), table(...rows, late))
+  expect(await printBoth(result.work)).toBe('1 2 3 - | 1 2 3 -')
+  expect(result).toMatchObject({ isAsked: false, counts: { added: 1, changed: 0, unchanged: 3 } })
+})
+
+test('a new column that joins two rows outdates what was entered for only one', async () => {
+  const work = await enter(await open(table('Name;Link', 'Ann;solved', 'Ann;failed', 'Bob;solved')), '1', '', '2')
+  const newer = table('Name;Student number;Link', 'Ann;2101;solved', 'Ann;2101;failed', 'Bob;2102;solved')
+  expect(await print((await update(work, newer)).work)).toBe('1! 1! 2')
+})
+
+test('a new row outdates an entry once any column joins the two', async () => {
+  const rows = ['Candidate;Link', '4711;solved', '4712;solved']
+  const { work } = await update(await enter(await open(table(...rows)), '1', '2'), table(...rows, '4711;failed'))
+  expect([await print(work), await print(choose(work, { ids: ['A'] }))]).toEqual(['1 2 -', '1! 2 1!'])
+})
+
+test.each([[[]], [['B']]])('a namesake with another number gets no entry, with the identifier %j', async (ids) => {
+  const withNumber = (number: string) =>
+    table('Name;Student number;Link', `Wei Wang;${number};solved`, 'Bob;2102;failed')
+  const result = await update(await enter(await open(withNumber('2101'), { ids }), '1', '2'), withNumber('2109'))
+  expect([await print(result.work), result.removed]).toEqual(['- 2', ['Wei Wang* > Wei Wang']])
+})
+
+test('without names, the entries follow the cells, and no other time is taken for a row’s', async () => {
+  const headings = 'Timestamp;Candidate;Link'
+  const former = table(
+    headings,
+    '2027/01/10 9:00:07;4711;solved',
+    '2027/01/10 9:01:07;4712;solved',
+    '2027/01/10 13:02:07;4713;solved',
+  )
+  const work = await enterInAll(await open(former))
+  const sorted = table(
+    headings,
+    '1/10/27 1:02 PM;4713;solved',
+    '10/01/2027 09:01;4712;solved',
+    '10/01/2027 09:00;4711;solved',
+  )
+  expect(await printBoth((await update(work, sorted)).work)).toBe('3 2 1 | 3 2 1')
+  expect(await update(work, former.replace('9:00:07', '9:00:41'))).toMatchObject({ removed: ['*'] })
+})
+
+test('a late namesake does not get the entries of a student whose name was corrected', async () => {
+  const headings = 'Name;Link;Why'
+  const work = await enterInAll(await open(table(headings, 'Ann Reed;failed;A cut.', 'Bo Tarn;solved;Two sides.')))
+  const newer = table(
+    headings,
+    'Ann Reed;failed;A cut.',
+    'Bo Tarn-Ortiz;solved;Two sides.',
+    'Bo Tarn;solved;It splits.',
+  )
+  const [deleted, moved, misplaced] = [
+    await update(work, newer),
+    await update(work, newer, [3]),
+    await update(work, newer, [4]),
+  ]
+  expect(deleted.removed).toEqual(['Bo Tarn* > Bo Tarn-Ortiz, Bo Tarn'])
+  expect(await printBoth(deleted.work)).toBe('1 - - | 1 - -')
+  expect(await printBoth(moved.work)).toBe('1 2 - | 1 2 -')
+  expect(await printBoth(misplaced.work)).toBe('1 - 2 | 1 - 2!')
+})
+
+test.each([
+  [
+    'a name in another case, and another answer',
+    ['ann reed;a@x.test;solved;First try.'],
+    ['Ann Reed;a@x.test;solved;It splits.'],
+    '2 | 2!',
+  ],
+  [
+    'a corrected name in two rows',
+    Array(2).fill('Jhon Reed;a@x.test;solved;It splits.'),
+    Array(2).fill('John Reed;a@x.test;solved;It splits.'),
+    '3 3 | 3 3',
+  ],
+])('one address pairs %s', async (_, former, newer, entries) => {
+  const withBob = (rows: readonly string[]) => table('Name;Email;Link;Why', 'Bob;b@x.test;failed;A cut.', ...rows)
+  const result = await update(await enterInAll(await open(withBob(former))), withBob(newer))
+  expect([await printBoth(result.work), result.isAsked]).toEqual([`1 ${entries.replace('| ', '| 1 ')}`, false])
+})
+
+test('a name is split into two columns', async () => {
+  const work = await enterInAll(await open(table('Name;Link', 'Ann Reed;solved', 'Bob Hale;solved', 'Cy Dunn;failed')))
+  const result = await update(
+    work,
+    table('Last name;First name;Link', 'Dunn;Cy;failed', 'Hale;Bob;solved', 'Orr;Di;solved'),
+  )
+  expect([await printBoth(result.work), result.removed]).toEqual(['3 2 - | 3 2 -', ['Ann Reed* > Orr Di']])
+})
+
+test('in a list of bare links, the entries follow the links', async () => {
+  const work = await enterInAll(await open(`${SOLVED}\n${LINKS.failed}`))
+  const result = await update(work, [LINKS.other, LINKS.failed, SOLVED].join('\n'))
+  expect([await printBoth(result.work), result.isAsked]).toEqual(['- 2 1 | - 2 1', false])
+})
+
+test('in a list, an answer that was taken for part of the name is compared too', async () => {
+  const withLine = (line: string) => `Bob ${SOLVED}\n${line}`
+  const work = await enterInAll(await open(withLine('Ann: n1')))
+  expect(await printBoth((await update(work, withLine('Ann: n2'), [2])).work)).toBe('1 2! | 1 2!')
+})
+
+test.each([
+  ['the same report', 'report.pdf', 'first', 'first', LIVE],
+  ['another report of the same size', 'report.pdf', 'first', 'other', OUTDATED],
+  ['other tests, which are not marked', 'test.js', 'first', 'other', OUTDATED],
+  [
+    'another address behind a word',
+    'a.html',
+    '<a href="https://drive.test/1">Here</a>',
+    '<a href="https://drive.test/2">Here</a>',
+    OUTDATED,
+  ],
+  ['another symbol in a text', 'why.txt', 'votes < 3', 'votes > 3', OUTDATED_WORDS],
+])('a student’s folder has %s', async (_, name, former, newer, entries) => {
+  const archive = (text: string) =>
+    buildArchive({
+      'Ann/link.txt': SOLVED,
+      'Ann/a.js': 'export default {}',
+      [`Ann/${name}`]: text,
+      'Bob/link.txt': SOLVED,
+      'Cy/link.txt': SOLVED,
+    })
+  const { work } = await update(await enterInAll(await open(await archive(former))), await archive(newer))
+  expect(await printBoth(work)).toBe(entries)
+})
+
+describe('a sheet that is not open, and whose columns were chosen', () => {
+  const FRIDAY = { sheet: 'Friday', names: ['A'], links: ['B'] }
+  const twoSheets = (...friday: readonly string[]) =>
+    buildWorkbook({ Monday: cellsOf('Who;Run', 'Di;solved'), Friday: cellsOf('Who;Run', ...friday) })
+
+  async function updateClosed(
+    former: readonly string[],
+    newer: readonly string[],
+    ids: readonly string[] = [],
+    targets: readonly number[] = [],
+  ) {
+    const friday = { ...FRIDAY, ids }
+    const work = await enter(await open(await twoSheets(...former), friday), '1', '2', '3')
+    const result = await update(choose(work, { ...FRIDAY, sheet: 'Monday' }), await twoSheets(...newer), targets)
+    return [await print(choose(result.work, friday)), ...result.removed]
+  }
+
+  test('keeps the entries of namesakes with their rows', async () => {
+    const rows = ['wei;solved', 'wei;failed', 'cy;failed']
+    expect(await updateClosed(rows, rows.toReversed())).toEqual(['3 2 1'])
+  })
+
+  test('asks about an edited row, whose entries are outdated if they are moved', async () => {
+    const [former, newer] = [
+      ['ann;solved', 'bob;failed'],
+      ['bob;failed', 'ann;failed'],
+    ]
+    expect(await updateClosed(former, newer)).toEqual(['2 -', 'ann* > ann'])
+    expect(await updateClosed(former, newer, [], [3])).toEqual(['2 1!', 'ann* > ann'])
+  })
+
+  test('outdates the entries of a student who gains or loses a row', async () => {
+    const rows = ['ann;solved', 'ann;failed', 'bob;failed']
+    expect(await updateClosed(rows, [...rows, 'bob;solved'], ['A'])).toEqual(['2 2 3! 3!'])
+    expect(await updateClosed(rows, rows.slice(1), ['A'])).toEqual(['2! 3', 'ann*'])
+  })
 })

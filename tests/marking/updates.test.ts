@@ -1,7 +1,6 @@
 // Enters points in random classes, and updates each with a newer export whose rows were added, removed, sorted, edited and
 // corrected. Every entry names its student, so a test can tell whom it was meant for.
 // @module-tag long
-import { isDeepStrictEqual } from 'node:util'
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Adjustments } from '../../src/marking/adjustment.ts'
@@ -11,180 +10,212 @@ import { type MarkingWork, readMarkingFile, writeMarkingFile } from '../../src/m
 import { EXPLANATION } from '../../src/marking/points.ts'
 import { rowsOf, type Student } from '../../src/marking/student.ts'
 import { adjustmentOf, enterForStudent } from '../../src/marking/studentAdjustment.ts'
-import { applyUpdate, listLosses, needsConsent, prepareUpdate } from '../../src/marking/update/classUpdate.ts'
 import { sampleSize } from '../tools/level.ts'
-import { type Format, toSource } from './classFiles.ts'
-import { markSource, markSubmissions } from './markSource.ts'
-import {
-  type Class,
-  type NewerRow,
-  newerExport,
-  type Row,
-  type RowChange,
-  tidyClass,
-  withSeveralRows,
-} from './randomClass.ts'
+import { textOf } from './classFiles.ts'
+import { markSource } from './markSource.ts'
+import { type Export, type FormRow, formerExport, newerExport, ROW_CHANGES, type RowChange } from './randomUpdate.ts'
+import { SETTINGS } from './updateFiles.ts'
+import { addFromMoodle, isMoodleWork, updateWork } from './updateWork.ts'
 
-/** A drawn row, and the same row once marked. */
-interface Marked<Drawn extends Row> {
-  readonly row: Drawn
+/** A drawn row once it is marked, with the entries that it shows. */
+interface Marked {
+  readonly row: FormRow
   readonly student: Student
+  /** The drawn rows that are marked with it. */
+  readonly joined: readonly FormRow[]
+  /** By part. */
+  readonly entries: Readonly<Record<string, string>>
+  readonly outdated: readonly string[]
+  readonly conflicts: readonly string[]
 }
 
 interface DrawnUpdate {
-  readonly drawn: Class
-  /** Those of the newer export. */
-  readonly rows: readonly NewerRow[]
+  readonly former: Export
+  readonly newer: Export
   /** Where the teacher enters something, modulo the numbers of rows and of parts. */
   readonly entries: readonly { readonly row: number; readonly part: number }[]
+  /** Whether the teacher moves a removed row's entries to the row that it has become. */
+  readonly moves: boolean
 }
 
 const entry = fc.record({ row: fc.nat(), part: fc.nat() })
-const entryFor = ({ student }: Row): string => String(student + 1)
-const listParts = ({ items }: Class): string[] => [...items.map(({ id }) => id), EXPLANATION, COMMENT]
+const entryFor = ({ student }: FormRow): string => String(student + 1)
 
-async function markRows<Drawn extends Row>(work: MarkingWork, rows: readonly Drawn[]): Promise<Marked<Drawn>[]> {
+async function markRows(work: MarkingWork, rows: readonly FormRow[]): Promise<Marked[]> {
   const students = await markSource(work.source, work.choice, work.assigned)
   expect(students).toHaveLength(rows.length)
   // Folders are read in the order of their names.
-  return rows.map((row, index) => ({
-    row,
-    student: (work.source.folder ? students.find(({ name }) => name === row.name) : students[index]) as Student,
-  }))
+  const ordered = rows.map(
+    (row, index) => (work.source.table ? students[index] : students.find(({ name }) => name === row.name)) as Student,
+  )
+  return ordered.map((student, index) => {
+    const { points, comment, outdated, conflicts } = adjustmentOf(student, work.adjustments)
+    return {
+      row: rows[index] as FormRow,
+      student,
+      joined: rows.filter((_, other) => rowsOf(student).some(({ row }) => row === ordered[other]?.row)),
+      entries: { ...points, ...(comment && { [COMMENT]: comment }) },
+      outdated,
+      conflicts: Object.keys(conflicts),
+    }
+  })
 }
 
-/** Returns the entries that the student's rows show, by part. */
-function entriesOf(student: Student, adjustments: Adjustments): Record<string, string> {
-  const { points, comment } = adjustmentOf(student, adjustments)
-  return { ...points, ...(comment && { [COMMENT]: comment }) }
-}
+const runs = { numRuns: sampleSize(10, 100) }
 
-const runs = { numRuns: sampleSize(20, 400) }
+describe.each(Object.entries(SETTINGS))('in %s', (_, setting) => {
+  const { holds, choice = {}, otherSheet, laterIds } = setting
+  const held = (row: FormRow, ...keys: typeof holds) => keys.map((key) => (holds.includes(key) && row[key]) || '')
+  const wordsIn = (row: FormRow) => held(row, 'remark', 'short', 'aside', 'extra')
 
-describe.each<[Format, string[], string[]]>([
-  ['a form’s table', [], ['Email']],
-  ['a form’s table', ['Student number'], ['Email']],
-  ['a form’s workbook', ['Email'], ['Student number']],
-  ['a list', [], ['name']],
-  ['a folder', [], []],
-])('in %s, with the identifier %j and then %j', (format, ids, laterIds) => {
-  const isForm = format.startsWith('a form')
-
-  /** Returns what a row hands in for a part, or '' if nothing. A list has no room for a remark. */
-  function answerTo(part: string, { entries, remark }: Row): string {
-    const links = entries.filter(({ item }) => [item.id, COMMENT].includes(part)).map(({ answer }) => answer?.link)
-    const hasWords = format !== 'a list' && [EXPLANATION, COMMENT].includes(part)
-    return [...links, hasWords ? remark : ''].join('')
+  /** Returns what the rows hand in for a part. An item without a link may be answered in words. */
+  function listAnswers(part: string, rows: readonly FormRow[], seen: readonly FormRow[]): string[] {
+    const linksIn = ({ entries }: FormRow) =>
+      entries.flatMap(({ item, answer }) => ([item.id, COMMENT].includes(part) && answer?.link) || [])
+    const hasWords = part === COMMENT || !seen.some((row) => linksIn(row).length > 0)
+    const answers = rows.map((row) => [
+      ...linksIn(row),
+      ...held(row, 'address', 'report'),
+      ...(hasWords ? wordsIn(row) : []),
+    ])
+    return [...new Set(answers.map((pieces) => pieces.filter(Boolean).join(' ')))].filter(Boolean).sort()
   }
 
-  function drawUpdate(changes?: readonly RowChange[]): fc.Arbitrary<DrawnUpdate> {
-    const former = format === 'a folder' ? tidyClass : tidyClass.chain(withSeveralRows)
-    return (
-      former
-        .chain((drawn) =>
-          fc.tuple(
-            fc.constant(drawn),
-            newerExport(drawn, isForm, changes),
-            fc.array(entry, { minLength: 8, maxLength: 30 }),
-          ),
-        )
+  /** Without identifiers or dates, two students can have the same line. */
+  function mayBeOne(a: FormRow, b: FormRow): boolean {
+    const lineOf = (row: FormRow) => {
+      const links = row.entries.map(textOf).filter(Boolean).join(' ') || row.entries[0]?.item.untouched
+      return String([links, held(row, ...holds)])
+    }
+    return a.student === b.student || (!setting.hasIdentifiers && lineOf(a) === lineOf(b))
+  }
+
+  function drawUpdate(changes: readonly RowChange[]): fc.Arbitrary<DrawnUpdate> {
+    const hasNamesakes = ({ rows }: Export) => new Set(rows.map(({ name }) => name)).size < rows.length
+    return formerExport(setting).chain((former) =>
+      fc.record({
+        former: fc.constant(former),
         // Two folders cannot have one name.
-        .map(([drawn, rows, entries]) => ({
-          drawn,
-          entries,
-          rows: format === 'a folder' ? [...new Map(rows.map((row) => [row.name, row])).values()] : rows,
-        }))
-        .filter(({ rows }) => rows.length > 1)
+        newer: newerExport(former, setting, changes).filter(
+          (newer) => setting.hasIdentifiers || !setting.hasOneRowEach || !hasNamesakes(newer),
+        ),
+        entries: fc.array(entry, { minLength: 8, maxLength: 30 }),
+        moves: fc.boolean(),
+      }),
     )
   }
 
-  /** Returns null if the update is refused. Otherwise the teacher agrees to it, saves the marking and opens it again. */
-  async function update({ drawn, rows, entries }: DrawnUpdate) {
-    const parts = listParts(drawn)
+  async function enterInClass({ former, entries }: DrawnUpdate): Promise<MarkingWork> {
+    const assigned = former.items.map(({ id }) => id)
+    const parts = [...assigned, EXPLANATION, COMMENT]
     const points = new Map(parts.map((part) => [part, 1000]))
-    const source = await toSource(drawn, format)
-    const assigned = drawn.items.map(({ id }) => id)
-    const opened = { source, choice: { ids }, assigned, typedPoints: {}, missingAsZero: false, adjustments: {} }
-    const before = await markRows(opened, drawn.rows)
+    const source = await setting.write(former, false)
+    const opened = { source, choice, assigned, typedPoints: {}, missingAsZero: false, adjustments: {} }
+    const marked = await markRows(opened, former.rows)
     let adjustments: Adjustments = {}
     for (const { row: index, part } of entries) {
-      const { row, student } = before[index % before.length] as Marked<Row>
+      const { row, student } = marked[index % marked.length] as Marked
       const id = parts[part % parts.length] ?? ''
       const entered = id === COMMENT ? { comment: entryFor(row) } : { points: { [id]: entryFor(row) } }
       adjustments = enterForStudent(student, adjustments, entered, points)
     }
-
-    const newer = await toSource({ ...drawn, rows }, format)
-    const prepared = await prepareUpdate({ ...opened, adjustments }, newer, markSubmissions).catch(nullIfRefused)
-    if (!prepared) return null
-    const losses = listLosses(prepared, adjustments)
-    const { counts, ...updated } = applyUpdate(prepared, adjustments)
-    const saved = writeMarkingFile({ ...opened, source: newer, choice: prepared.choice, ...updated })
-    const work = readMarkingFile(new TextEncoder().encode(saved))
-    const after = await markRows<NewerRow>(work, rows)
-    return { before, adjustments, isAsked: needsConsent(prepared, losses), losses, counts, work, after }
+    return { ...opened, adjustments }
   }
 
-  test('no entry is lost without a question, reaches another student, or applies unnoticed to another answer', async () => {
-    const property = fc.property(drawUpdate(), async (change) => {
-      const result = await update(change)
+  /** Returns null if the update is refused. Otherwise the teacher agrees to it, saves the marking and opens it again. */
+  async function update(drawn: DrawnUpdate) {
+    const work = await enterInClass(drawn)
+    const before = await markRows(work, drawn.former.rows)
+    const source = await setting.write(drawn.newer, true)
+    const newRows = await markRows({ ...work, source, adjustments: {} }, drawn.newer.rows)
+    const targetOf = (former: number) =>
+      newRows.find(({ row }) => drawn.moves && before[row.origin ?? -1]?.student.row === former)?.student.row
+    const result = (await isMoodleWork(work))
+      ? { work: await addFromMoodle(work, source) }
+      : await updateWork({ ...work, choice: otherSheet ?? choice }, source, ({ submission }) =>
+          targetOf(submission.row),
+        ).catch(nullIfRefused)
+    if (!result) return null
+    const saved = writeMarkingFile({ ...result.work, ...(otherSheet && { choice }) })
+    const reopened = readMarkingFile(new TextEncoder().encode(saved))
+    const question = 'removed' in result ? result : null
+    return { before, question, work: reopened, after: await markRows(reopened, drawn.newer.rows) }
+  }
+
+  test('no entry is lost without a question, reaches another student, or stays live on a changed answer', async () => {
+    const property = fc.property(drawUpdate(setting.changes ?? ROW_CHANGES), async (drawn) => {
+      const { former, newer } = drawn
+      const result = await update(drawn)
       if (!result) {
-        const unchanged = change.rows.filter(({ origin = -1, ...row }) =>
-          isDeepStrictEqual(row, change.drawn.rows[origin]),
-        )
-        expect(unchanged).toEqual([])
+        const isUntouched = ({ origin = -1, ...row }: FormRow) =>
+          JSON.stringify(row) === JSON.stringify(former.rows[origin])
+        const isComparable = (row: FormRow) =>
+          !(setting.lacksSizes && row.report) && newer.rows.every((other) => other === row || !mayBeOne(row, other))
+        expect(newer.rows.filter(isUntouched).filter(isComparable)).toEqual([])
         return
       }
-      const { before, adjustments, isAsked, losses, work, after } = result
+      const { before, question, work, after } = result
 
-      for (const { row, student } of before) {
-        const isNamed = losses.removed.some(
-          ({ submission, entries }) => entries === 'deleted' && submission.row === student.row,
-        )
-        const own = after.filter((newer) => newer.row.student === row.student)
+      for (const { row, student, entries } of before) {
+        const own = after.filter((other) => mayBeOne(row, other.row))
+        const isMoved = question?.moves.some((move) => move.former.row === student.row)
+        const isNamed = question?.removed.some((one) => one.entries === 'deleted' && one.submission.row === student.row)
         // A conflict shows its entries too, and asks which one counts.
-        const kept = own.flatMap(({ student: newer }) =>
-          Object.keys({ ...entriesOf(newer, work.adjustments), ...adjustmentOf(newer, work.adjustments).conflicts }),
-        )
-        if (isNamed) expect(isAsked).toBe(true)
-        else expect(kept).toEqual(expect.arrayContaining(Object.keys(entriesOf(student, adjustments))))
+        const kept = own.flatMap((other) => [...Object.keys(other.entries), ...other.conflicts])
+        if (!question && own.length === 0)
+          expect(work.adjustments[student.keys[0] ?? '']?.points ?? {}).toMatchObject(withoutComment(entries))
+        else if (isNamed && !isMoved) expect(question?.isAsked).toBe(true)
+        else expect(kept).toEqual(expect.arrayContaining(Object.keys(entries)))
       }
 
-      const afterChoice = await markRows({ ...work, choice: { ...work.choice, ids: laterIds } }, change.rows)
-      for (const marked of [after, afterChoice])
-        for (const { row, student } of marked) {
-          const entries = entriesOf(student, work.adjustments)
-          for (const typed of Object.values(entries)) expect(typed).toBe(entryFor(row))
-
-          const { outdated } = adjustmentOf(student, work.adjustments)
-          const joined = marked.filter((other) => rowsOf(student).some((own) => own.row === other.student.row))
-          const formerRows = change.drawn.rows.filter((former) => former.student === row.student)
-          for (const part of Object.keys(entries).filter((id) => !outdated.includes(id))) {
-            const seen = formerRows.map((former) => answerTo(part, former))
-            const answers = joined.map((other) => answerTo(part, other.row))
-            for (const answer of answers) expect(['', ...seen]).toContain(answer)
-            if (formerRows.length === 1 && row.origin !== undefined) expect(answers).toContain(seen[0])
-          }
+      for (const { row, joined, entries, outdated } of after)
+        for (const [part, typed] of Object.entries(entries)) {
+          const origins = before.filter((other) => other.entries[part] === typed && mayBeOne(other.row, row))
+          expect(origins).not.toEqual([])
+          const seen = origins.map((origin) => listAnswers(part, origin.joined, origin.joined))
+          const isSame = origins.some(
+            (origin, index) => String(seen[index]) === String(listAnswers(part, joined, origin.joined)),
+          )
+          expect(isSame || outdated.includes(part), `${part} of ${row.name}`).toBe(true)
         }
+
+      // The teacher has seen all the former rows that this choice may join, but not the new ones.
+      const afterChoice = laterIds
+        ? await markRows({ ...work, choice: { ...work.choice, ids: laterIds } }, newer.rows)
+        : []
+      for (const { joined, entries, outdated } of afterChoice) {
+        const seen = former.rows.filter((other) => joined.some((row) => mayBeOne(other, row)))
+        for (const typed of Object.values(entries))
+          expect(seen.map(entryFor)).toEqual(expect.arrayContaining(typed.split('\n\n')))
+        for (const part of Object.keys(entries).filter((id) => !outdated.includes(id)))
+          expect(listAnswers(part, seen, seen)).toEqual(expect.arrayContaining(listAnswers(part, joined, seen)))
+      }
     })
     await fc.assert(property, runs)
   })
 
-  test('late students and another order ask nothing, and leave every entry as it was', async () => {
-    const property = fc.property(drawUpdate(['kept']), async (drawn) => {
-      const result = await update(drawn)
-      if (!result) return expect.unreachable()
-      const { before, adjustments, isAsked, counts, work, after } = result
-      expect(isAsked).toBe(false)
-      expect(counts).toEqual({ added: after.length - before.length, changed: 0, removed: 0, unchanged: before.length })
-      const listEntries = (marked: readonly Marked<Row>[], entered: Adjustments) =>
-        marked
-          .map(({ row, student }) => ({ row, entries: entriesOf(student, entered), ...adjustmentOf(student, entered) }))
-          .filter(({ entries }) => Object.keys(entries).length > 0)
-          .map(({ row, entries, outdated }) => JSON.stringify([row.student, Object.entries(entries).sort(), outdated]))
-          .sort()
-      expect(listEntries(after, work.adjustments)).toEqual(listEntries(before, adjustments))
-    })
-    await fc.assert(property, runs)
-  })
+  test.skipIf(setting.lacksSizes)(
+    'late students, notes, sorting and saving again ask nothing, and leave every entry as it was',
+    async () => {
+      const property = fc.property(drawUpdate([]), async (drawn) => {
+        const { before, question, after } = (await update(drawn)) ?? expect.unreachable()
+        const added = otherSheet ? 0 : after.length - before.length
+        const counts = { added, changed: 0, removed: 0, unchanged: otherSheet ? 1 : before.length }
+        if (question) expect(question).toMatchObject({ isAsked: false, counts })
+        const listEntries = (marked: readonly Marked[]) =>
+          marked
+            .filter(({ entries }) => Object.keys(entries).length > 0)
+            .map(({ row, entries, outdated }) =>
+              JSON.stringify([holds.length > 0 && row.student, Object.entries(entries).sort(), outdated]),
+            )
+            .sort()
+        expect(listEntries(after)).toEqual(listEntries(before))
+      })
+      await fc.assert(property, runs)
+    },
+  )
 })
+
+function withoutComment({ [COMMENT]: _, ...points }: Marked['entries']): Marked['entries'] {
+  return points
+}

@@ -69,6 +69,8 @@ export interface ChosenColumns {
   readonly searched: readonly Column[]
   /** The columns that count for nothing, although students may have written in them. */
   readonly unread: readonly Column[]
+  /** The columns that say who a student is, or that are the teacher's. */
+  readonly notAnswers: readonly Column[]
   readonly warnings: readonly texts.Advice[]
 }
 
@@ -114,8 +116,10 @@ export function chooseColumns(headingRow: Row, rows: readonly Row[], choice: Col
       !headings.isCategory(column.words) &&
       !isSameInEveryRow(column),
   )
+  const notAnswers = [...names.matches, ...givenIds, ...teacherColumns, ...allColumns.filter(hasNoAnswerByHeading)]
   return {
     columns,
+    notAnswers: notAnswers.filter((column) => ![...links.matches, ...explanations].includes(column)).map(toColumn),
     searched: (givenLinks.length > 0 ? givenLinks : ownColumns).map(toColumn),
     unread: unread.map(toColumn),
     all: allColumns.map(toColumn),
@@ -145,6 +149,12 @@ function toColumn({ index, letter, heading }: Column): Column {
 
 function letterOf(index: number): string {
   return (index < 26 ? '' : letterOf(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26))
+}
+
+function hasNoAnswerByHeading({ words }: ColumnData): boolean {
+  return [headings.isEmail, headings.isIdentifier, headings.isCategory, headings.suggestsTeacher].some((is) =>
+    is(words),
+  )
 }
 
 function isTeacherColumn(column: ColumnData, allColumns: readonly ColumnData[]): boolean {

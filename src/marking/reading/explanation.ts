@@ -25,10 +25,10 @@ const ADDRESS = new RegExp(
 
 /** Whether the text has an address that is not a run's. */
 export function hasOtherAddress(text: string): boolean {
-  return ANY_URL.test(text) && ANY_URL.test(withoutLinks(decodeEntities(text), ADDRESS))
+  return ANY_URL.test(text) && ANY_URL.test(withoutLinks(decodeEntities(text)))
 }
 
-function withoutLinks(text: string, address: RegExp): string {
+export function withoutLinks(text: string, address = ADDRESS): string {
   return text.replace(address, (found) => (looksLikeLink(found) ? ' ' : found))
 }
 

@@ -62,7 +62,7 @@ function joinRow(row: Submission, folder: Submission | undefined, table: ClassTa
     const doubt: Doubt = hasWritten ? { when: 'unsolved', why, unread: 'folder' } : { when: 'missing', why }
     return { ...row, doubts: [...row.doubts, doubt] }
   }
-  const { explanation, written, links, hashes, hasAddress, files } = folder
+  const { explanation, written, raw, links, hashes, hasAddress, files } = folder
   const isInFolder = (link: ExtractedLink) => links.some((other) => String(other.params) === String(link.params))
   const hasChanged = row.links.some((link) => link.hasEndMarker && !isInFolder(link))
   const doubts: Doubt[] = [
@@ -71,5 +71,6 @@ function joinRow(row: Submission, folder: Submission | undefined, table: ClassTa
     ...(hasChanged ? [{ when: 'always', why: doubtTexts.changedBetweenDownloads } as const] : []),
     ...folder.doubts,
   ]
-  return { ...row, keys: [...row.keys, ...folder.keys], explanation, written, links, hashes, hasAddress, files, doubts }
+  const work = { explanation, written, ...(raw && { raw }), links, hashes, hasAddress, files }
+  return { ...row, ...work, keys: [...row.keys, ...folder.keys], doubts }
 }

@@ -22,6 +22,8 @@ interface Content {
   readonly text?: string
   /** The links that are not in `text`. */
   readonly links?: readonly SubmittedLink[]
+  /** The other addresses behind the words of `text`. */
+  readonly addresses?: readonly string[]
   readonly isProgram?: true
   readonly doubts?: readonly Doubt[]
 }
@@ -43,6 +45,7 @@ export async function readStudentFiles(
     ...answers.map((file) => readFile(file, context)),
     ...files.filter((file) => SOURCE_FILE.test(file.name)).map((file) => readQuotedLinks(file, context)),
   ])
+  const readFiles = answers.filter((_, index) => contents[index]?.text !== undefined || contents[index]?.links)
   const written = contents.flatMap(({ text }) => text ?? [])
   const explanation = explanationOf(written)
   const links = contents.flatMap(({ text = '', links = [] }) => [...findLinks(text, MAX_LINKS_PER_CELL), ...links])
@@ -60,6 +63,10 @@ export async function readStudentFiles(
     keys: [`folder ${name} ${number}`],
     explanation,
     written,
+    raw: {
+      texts: [...written, ...contents.flatMap(({ addresses = [] }) => addresses)],
+      files: files.filter((file) => !readFiles.includes(file)),
+    },
     otherCells: [],
     links: distinctLinks.slice(0, MAX_LINKS_PER_CELL),
     hashes: written.flatMap(hashesIn),
@@ -99,17 +106,16 @@ async function readFile(file: StudentFile, context: FileContext): Promise<Conten
   if (SOURCE_FILE.test(name)) return readSourceCode(text, name, context)
   if (/^\s*\{/.test(text) && !html) return /"(?:faultline|pattern)"/.test(text) ? readRun(text, name) : unread
 
-  const addresses = html?.addresses ?? []
-  const links = addresses.flatMap((address) => findLinks(address))
-  const hasOtherAddress =
-    addresses.some((address) => findLinks(address).length === 0) || ANY_URL.test(explanationIn(text))
-  const doubts: Doubt[] = hasOtherAddress ? [UNREAD_ADDRESS] : []
-  if (!PROGRAM_START.test(text)) return { text, links, doubts }
+  const links = html?.addresses.flatMap((address) => findLinks(address)) ?? []
+  const addresses = html?.addresses.filter((address) => findLinks(address).length === 0) ?? []
+  const doubts: Doubt[] = addresses.length > 0 || ANY_URL.test(explanationIn(text)) ? [UNREAD_ADDRESS] : []
+  if (!PROGRAM_START.test(text)) return { text, links, addresses, doubts }
   // Code in a text counts if it passes. Otherwise the words around it, or an editor's changes, may be to blame.
   const code = html?.codeBlocks.find((block) => PROGRAM_START.test(block)) ?? text
   const pasted = await readSourceCode(code, name, context)
   return {
     text,
+    addresses,
     links: [...links, ...(pasted.links ?? [])],
     doubts: [...doubts, ...(pasted.doubts ?? [{ when: 'program-fails', why: texts.pastedCode(name) }])],
   }

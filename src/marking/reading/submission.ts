@@ -3,6 +3,7 @@ import type { ExtractedLink } from '../../runs/links/findLinks.ts'
 import type { Advice } from '../texts.ts'
 import type { Column, Columns } from './columns.ts'
 import type { Row } from './findTable.ts'
+import type { StudentFile } from './studentFolders.ts'
 
 /** Something that the reader noticed about a submission. */
 export interface Doubt {
@@ -30,6 +31,13 @@ export interface SubmittedLink extends ExtractedLink {
   readonly file?: string
 }
 
+/** What a student handed in, before anything is taken for an explanation. */
+export interface RawWork {
+  readonly texts: readonly string[]
+  /** The files that gave neither a text nor an answer. */
+  readonly files: readonly StudentFile[]
+}
+
 export interface Submission {
   /** The row of the table, the line of the text or the position of the folder, starting at 1. */
   readonly row: number
@@ -46,6 +54,8 @@ export interface Submission {
   readonly explanation: string
   /** The texts that the explanation was taken from. */
   readonly written: readonly string[]
+  /** Absent from a row whose work is in the columns of its table. */
+  readonly raw?: RawWork
   /** The cells that were read neither as links nor as explanations but may be work, each after its heading. */
   readonly otherCells: readonly string[]
   readonly links: readonly SubmittedLink[]
@@ -71,6 +81,7 @@ export interface Submission {
 /** A table without its titles and blank rows. */
 export interface ClassTable {
   readonly columns: readonly Column[]
+  readonly notAnswers: readonly Column[]
   readonly rows: readonly { readonly row: number; readonly cells: Row }[]
 }
 

@@ -98,11 +98,11 @@ function fromTable({ separator, rows, headingIndex, isGuess }: Table, choice: Co
   const headingRow = headingIndex + 1
   const rowsBelowHeadings = body.filter(({ row }) => row > headingRow).map(({ cells }) => cells)
   const chosen = chooseColumns(headings, rowsBelowHeadings, choice)
-  const { columns, all, warnings } = chosen
+  const { columns, all, notAnswers, warnings } = chosen
   const submissions = body.map(({ row, cells }) => ({
     ...fromCells(row, cells, chosen),
     // A row above the headings does not follow the columns, but a link in it must still be reported.
-    ...(row < headingRow && linksIn(cells)),
+    ...(row < headingRow && { ...linksIn(cells), raw: { texts: cells, files: [] } }),
   }))
   const headingWarnings = isGuess
     ? [texts.guessedHeadingRow(headingRow)]
@@ -113,7 +113,7 @@ function fromTable({ separator, rows, headingIndex, isGuess }: Table, choice: Co
     submissions: doubtUnnamedLinks(submissions),
     headingRow: headingIndex < 0 ? null : headingRow,
     columns,
-    table: { columns: all, rows: body },
+    table: { columns: all, notAnswers, rows: body },
     warnings: [...headingWarnings, ...warnAboutSummaries(summaries), ...warnings],
   }
 }
@@ -192,6 +192,8 @@ function fromLine(row: number, text: string): Submission {
   const { before, after } = splitAroundLinks(text)
   const isExplained = nameIn(before) !== '' || isSentence(withoutHashes(after))
   const written = isExplained ? [text.slice(before.length)] : []
+  // What is taken for a name may hold an answer.
+  const hasPlainName = before !== text && !isSentence(nameIn(before))
   return {
     row,
     name: nameIn(isExplained ? before : withoutHashes(after)),
@@ -200,6 +202,7 @@ function fromLine(row: number, text: string): Submission {
     identifiers: [],
     explanation: explanationOf(written),
     written,
+    raw: { texts: [hasPlainName ? text.slice(before.length) : text], files: [] },
     otherCells: [],
     ...linksIn([text]),
     hashes: hashesIn(text),

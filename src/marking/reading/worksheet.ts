@@ -19,7 +19,7 @@ const HEADINGS = {
 /** Moodle refuses an upload unless it has these exact headings. */
 const REQUIRED_HEADINGS = ['id', 'grade', 'modified'] as const
 
-export interface Worksheet extends ClassTable {
+export interface Worksheet extends Pick<ClassTable, 'columns' | 'rows'> {
   readonly gradeIndex: number
   readonly maximumGrade: number
   /** The index of the feedback comments, or -1 if the assignment has none. */

@@ -1,126 +1,169 @@
-// Finds each row of a class again in a newer file, by its content. Its position says nothing, since a sheet may be sorted.
-import { listUnread } from '../hashAnswer.ts'
-import { type Identity, isAddress, isFullNumber, listByKey, readIdentities } from '../identity.ts'
-import { areToldApart } from '../people.ts'
-import { isSameName } from '../reading/names.ts'
-import type { Submission, Submissions } from '../reading/submission.ts'
+// Finds each row of a class again in a newer file. Its position says nothing, since a sheet may be sorted.
+//
+// Invariant: two rows pair only if their cells are equal, or if they name one student and nothing names two. The teacher
+// decides about any other row. A needless question costs a click, whereas a guess gives someone a classmate's points.
+import { digitsOf, type Identity, isAddress, isFullNumber, listByKey, readIdentities } from '../identity.ts'
+import { areRelated, isSameName, keyOfName } from '../reading/names.ts'
+import type { Submission } from '../reading/submission.ts'
+import { describeRows, type RowContent, type Rows } from './describeRows.ts'
+import { toKey } from './handedIn.ts'
+import { findRelatives, type Relatives } from './relatives.ts'
 
 export interface Pair {
   readonly former: Submission
   readonly newer: Submission
 }
 
-/** Each row is in exactly one of the first five lists. */
-export interface Pairing {
-  readonly unchanged: readonly Pair[]
-  /** The same name and identifiers, with other answers. */
-  readonly edited: readonly Pair[]
-  /** The same answers, with a corrected name or identifier. */
-  readonly corrected: readonly Pair[]
-  readonly removed: readonly Submission[]
-  readonly added: readonly Submission[]
-  /** A removed and an added row that no others share their answers with. Only the teacher can say if they are one. */
-  readonly possible: readonly Pair[]
-}
-
-type Rows = Pick<Submissions, 'submissions' | 'table'>
-
-/** What is compared of a row. Each text is empty if the row has nothing of the kind. */
-interface Row {
+export interface Row extends RowContent, Relatives {
   readonly submission: Submission
   readonly identity: Identity
-  readonly nameAndIds: string
-  readonly answers: string
-  readonly cells: string
+  /** The key of its name or, if it has none, of what stands for it. */
+  readonly name: string
+  readonly ids: Readonly<Record<(typeof ID_KINDS)[number], readonly string[]>>
+  /** The name and all the identifiers. */
+  readonly labels: readonly string[]
 }
 
-/** Pairs some of the former and newer rows that have one key. */
-type Match = (former: readonly Row[], newer: readonly Row[]) => (readonly [Row, Row])[]
+/** Each row is in exactly one of the three lists. */
+export interface Pairing {
+  readonly pairs: readonly Pair[]
+  readonly removed: readonly Submission[]
+  readonly added: readonly Submission[]
+  /** Describes a row of either file. */
+  rowOf(submission: Submission): Row
+}
 
-export function pairRows(formerFile: Rows, newerFile: Rows): Pairing {
-  const hasChosenIds = [formerFile, newerFile].every(({ submissions }) => submissions[0]?.chosenIds)
-  const formerRows = new Set(describeRows(formerFile, hasChosenIds))
-  const newerRows = new Set(describeRows(newerFile, hasChosenIds))
+/** The first three say who a student is. A login cannot be told from a placeholder such as “none”. */
+const ID_KINDS = ['chosen', 'address', 'number', 'login'] as const
+const SURE_KINDS = ID_KINDS.slice(0, 3)
+/** A form's count of its responses. */
+const COUNT = /^\d{1,3}$/
 
-  /** Takes the rows that it pairs out of the two sets. A row without a key pairs with none. */
-  function pairBy(keyOf: (row: Row) => string, match: Match): Pair[] {
-    const group = (rows: Set<Row>) => listByKey([...rows], (row) => [keyOf(row)].filter(Boolean))
-    const newerByKey = group(newerRows)
-    const matches = [...group(formerRows)].flatMap(([key, rows]) => match(rows, newerByKey.get(key) ?? []))
-    for (const [former, newer] of matches) {
-      formerRows.delete(former)
-      newerRows.delete(newer)
-    }
-    return matches.map(([former, newer]) => ({ former: former.submission, newer: newer.submission }))
+/** In a sheet that is not open, any column may have been the identifier, so only equal rows pair. */
+export function pairRows(formerFile: Rows, newerFile: Rows, isOpen = true): Pairing {
+  const contents = describeRows(formerFile, newerFile)
+  const [formerRows, newerRows] = [listRows(formerFile, contents), listRows(newerFile, contents)]
+  const byLabel = (rows: readonly Row[]) => listByKey(rows, ({ labels }) => [...labels])
+  const [formerByLabel, newerByLabel] = [byLabel(formerRows), byLabel(newerRows)]
+  const free = new Set([...formerRows, ...newerRows])
+  const freeOf = (rows: readonly Row[]) => rows.filter((row) => free.has(row))
+
+  /** Pairs the free rows that share a key. Several rows pair in order if they are alike, and otherwise not at all. */
+  function pairBy(keysOf: (row: Row) => string[], likenessOf: (row: Row) => string, test: Test): Pair[] {
+    const newerByKey = listByKey(freeOf(newerRows), keysOf)
+    const areAlike = (rows: readonly Row[]) => new Set(rows.map(likenessOf)).size === 1
+    const offers = [...listByKey(freeOf(formerRows), keysOf)].flatMap(([key, formers]) => {
+      const newers = newerByKey.get(key) ?? []
+      if (!areAlike(formers) || !areAlike(newers)) return []
+      return formers.flatMap((a, index) =>
+        newers[index] && test(a, newers[index]) ? [[a, newers[index]] as const] : [],
+      )
+    })
+    const partners = new Map<Row, Set<Row>>()
+    for (const offer of offers)
+      for (const row of offer) partners.set(row, new Set([...(partners.get(row) ?? []), ...offer]))
+    const sure = new Map(offers.filter((offer) => offer.every((row) => partners.get(row)?.size === 2)))
+    for (const row of [...sure].flat()) free.delete(row)
+    return [...sure].map(([a, b]) => ({ former: a.submission, newer: b.submission }))
   }
 
-  // The other cells, such as a date or an identifier that is yet to be chosen, may tell two such rows apart.
-  const identical = pairBy(({ nameAndIds, answers, cells }) => JSON.stringify([nameAndIds, answers, cells]), inOrder)
-  const alike = pairBy(({ nameAndIds, answers }) => JSON.stringify([nameAndIds, answers]), inOrder)
-  const edited = pairBy(({ nameAndIds }) => nameAndIds, ifAlone)
-  const corrected = pairBy(({ answers }) => answers, ifOneStudent)
-  const removed = [...formerRows].map(({ submission }) => submission)
-  const added = [...newerRows].map(({ submission }) => submission)
-  const possible = pairBy(({ answers }) => answers || 'none', ifAlone)
-  return { unchanged: [...identical, ...alike], edited, corrected, removed, added, possible }
+  /** A name or an identifier that the other file has in another row is someone else's, as when two were swapped. */
+  function namesAnother(a: Row, b: Row): boolean {
+    return (
+      a.labels.some((label) => !b.labels.includes(label) && newerByLabel.has(label)) ||
+      b.labels.some((label) => !a.labels.includes(label) && formerByLabel.has(label))
+    )
+  }
+
+  function pairByIdentifier(withWork: boolean): Pair[] {
+    const keysOf = ({ ids, work }: Row) =>
+      SURE_KINDS.flatMap((kind) => ids[kind].map((id) => toKey([kind, id, withWork ? work : ''])))
+    return pairBy(keysOf, nameAndWorkOf, (a, b) => areOneStudent(a, b) && !namesAnother(a, b))
+  }
+
+  /** If another new row has the rest of the cells, the name was corrected there, and this one may be a late namesake. */
+  function pairByName(): Pair[] {
+    const newerByRest = listByKey(freeOf(newerRows), ({ rest }) => [rest])
+    const isOwn = ({ name, joined }: Row, rows: ReadonlyMap<string, readonly Row[]>) =>
+      rows.get(name)?.every(({ submission }) => joined.includes(submission)) === true
+    const test: Test = (a, b) =>
+      isOwn(a, formerByLabel) &&
+      isOwn(b, newerByLabel) &&
+      !haveOtherChosenIds(a, b) &&
+      listDiffering(a, b).length === 0 &&
+      !namesAnother(a, b) &&
+      (newerByRest.get(a.rest) ?? []).every((other) => other.name === a.name)
+    return pairBy(({ name }) => (name ? [name] : []), nameAndWorkOf, test)
+  }
+
+  const equal = pairBy(
+    ({ cells }) => (cells ? [cells] : []),
+    ({ all }) => all,
+    // The identifiers may be under other headings.
+    (a, b) => listDiffering(a, b).every((kind) => kind === 'chosen'),
+  )
+  const pairs = isOpen ? [...equal, ...pairByIdentifier(true), ...pairByIdentifier(false), ...pairByName()] : equal
+  const rows = new Map([...formerRows, ...newerRows].map((row) => [row.submission, row]))
+  return {
+    pairs,
+    removed: freeOf(formerRows).map(({ submission }) => submission),
+    added: freeOf(newerRows).map(({ submission }) => submission),
+    rowOf: (submission) => rows.get(submission) as Row,
+  }
 }
 
-export function listPairs({ unchanged, edited, corrected }: Pairing): Pair[] {
-  return [...unchanged, ...edited, ...corrected]
+type Test = (former: Row, newer: Row) => boolean
+
+function nameAndWorkOf({ labels, work }: Row): string {
+  return toKey([...labels, work])
 }
 
-export function hasAnswer(submission: Submission): boolean {
-  return answersOf(submission) !== ''
+/** For two rows that share an identifier. Either the name or one other identifier may have been corrected. */
+function areOneStudent(a: Row, b: Row): boolean {
+  const differing = listDiffering(a, b)
+  const sharedKinds = SURE_KINDS.filter(
+    (kind) => !differing.includes(kind) && a.ids[kind].some((id) => b.ids[kind].includes(id)),
+  )
+  if (haveOtherChosenIds(a, b) || sharedKinds.length === 0 || differing.length > 1) return false
+  if (a.identity.name === '' || b.identity.name === '') return differing.length === 0
+  if (isSameName(a.identity.words, b.identity.words)) return true
+  // Under another name, the identifier may be a classmate's mistake, and a number is easily mistyped.
+  const hasSameWork = a.work !== '' && a.work === b.work
+  return (
+    differing.length === 0 &&
+    hasSameWork &&
+    (sharedKinds.includes('address') || areRelated(a.identity.words, b.identity.words))
+  )
 }
 
-const inOrder: Match = (former, newer) =>
-  former.flatMap((row, index) => (newer[index] ? [[row, newer[index]] as const] : []))
-
-const ifAlone: Match = (former, newer) => (former.length === 1 && newer.length === 1 ? inOrder(former, newer) : [])
-
-/** Many students hand in the same link, so two rows pair only if they are each other's one candidate. */
-const ifOneStudent: Match = (former, newer) =>
-  former.flatMap((row) => {
-    const candidates = newer.filter((other) => mayBeOneStudent(row.identity, other.identity))
-    const [first] = candidates
-    return first
-      ? ifAlone(
-          former.filter((other) => mayBeOneStudent(other.identity, first.identity)),
-          candidates,
-        )
-      : []
-  })
-
-function mayBeOneStudent(a: Identity, b: Identity): boolean {
-  const idsOf = ({ identifiers, chosen }: Identity) => [...identifiers, ...(chosen?.values ?? [])]
-  const others = idsOf(b)
-  if (idsOf(a).some((value) => others.includes(value) && (isAddress(value) || isFullNumber(value)))) return true
-  return a.name !== '' && b.name !== '' && isSameName(a.words, b.words) && !areToldApart(a, b)
+function haveOtherChosenIds({ identity: a }: Row, { identity: b }: Row): boolean {
+  return a.chosen !== null && b.chosen !== null && a.chosen.looseKeys[0] !== b.chosen.looseKeys[0]
 }
 
-function describeRows({ submissions, table }: Rows, hasChosenIds: boolean): Row[] {
-  const submissionsByRow = new Map(submissions.map((submission) => [submission.row, submission]))
-  const cellsByRow = new Map(table?.rows.map(({ row, cells }) => [row, cells]))
-  return readIdentities(submissions).flatMap((identity) => {
-    const submission = submissionsByRow.get(identity.row)
-    if (!submission) return []
-    const { name, identifiers, chosenIds = [] } = submission
-    return {
-      submission,
-      identity,
-      nameAndIds: toKey([name, ...identifiers, ...(hasChosenIds ? chosenIds : [])]),
-      answers: answersOf(submission),
-      cells: toKey(cellsByRow.get(identity.row) ?? []),
+/** An identifier that only one of the rows gives is no difference. */
+function listDiffering(a: Row, b: Row): (typeof ID_KINDS)[number][] {
+  const hasOwn = (ids: readonly string[], others: readonly string[]) => ids.some((id) => !others.includes(id))
+  return ID_KINDS.filter((kind) => hasOwn(a.ids[kind], b.ids[kind]) && hasOwn(b.ids[kind], a.ids[kind]))
+}
+
+function listRows({ submissions }: Rows, contents: ReadonlyMap<Submission, RowContent>): Row[] {
+  const relatives = findRelatives(submissions)
+  return readIdentities(submissions).map((identity, index) => {
+    const submission = submissions[index] as Submission
+    const { chosen } = identity
+    const chosenKey = chosen?.looseKeys[0] ?? ''
+    // The identity of a folder has its key in place of identifiers.
+    const values = submission.identifiers.length > 0 ? identity.identifiers.filter((id) => id && !COUNT.test(id)) : []
+    const ids = {
+      // Chosen words are no more than a name.
+      chosen: chosen && chosen.kind !== 'words' ? [chosenKey] : [],
+      address: values.filter(isAddress),
+      number: values.filter(isFullNumber).map(digitsOf),
+      login: values.filter((id) => !isAddress(id) && !isFullNumber(id)),
     }
+    const name = keyOfName(submission.name) || chosenKey
+    const labels = [...new Set([name, ...Object.values(ids).flat()])].filter(Boolean)
+    const described = { ...(contents.get(submission) as RowContent), ...(relatives.get(submission.row) as Relatives) }
+    return { ...described, submission, identity, name, ids, labels }
   })
-}
-
-function answersOf(submission: Submission): string {
-  const links = submission.links.map(({ id, params }) => JSON.stringify([id, params]))
-  return toKey([...links, submission.explanation, ...listUnread(submission)])
-}
-
-/** Ignores blanks and the order, because columns come, go and move. */
-function toKey(values: readonly string[]): string {
-  return values.filter(Boolean).toSorted().join('\0')
 }

@@ -3,9 +3,9 @@ import { InputError, nullIfRefused } from '../inputError.ts'
 import type { ClassFile, FileChoice } from '../reading/classFile.ts'
 import { type ClassSource, isFromMoodle, readClass } from '../reading/classSource.ts'
 import type { Column } from '../reading/columns.ts'
-import { normalize } from '../reading/headings.ts'
 import * as texts from '../texts.ts'
-import { listPairs, pairRows } from './pairRows.ts'
+import { findColumn } from './matchColumns.ts'
+import { pairRows } from './pairRows.ts'
 
 export interface Reading {
   readonly file: ClassFile
@@ -32,7 +32,7 @@ export async function readNewer(
   // The class's sheet has another name, and is the one that has most of its rows.
   const sheets = await Promise.all(first.file.sheets.map((sheet) => read(sheet).catch(nullIfRefused)))
   const counted = sheets.flatMap((newer) =>
-    newer ? { newer, count: listPairs(pairRows(former.file, newer.file)).length } : [],
+    newer ? { newer, count: pairRows(former.file, newer.file).pairs.length } : [],
   )
   return counted.toSorted((a, b) => b.count - a.count)[0]?.newer ?? first
 }
@@ -72,16 +72,9 @@ function findChoice(
     return { labels, gone: [] }
   }
   const chosen = file.columns[role === 'ids' ? 'chosenIds' : role]
+  const find = (column: Column) => (file.table && newer.table ? findColumn(column, file.table, newer.table) : undefined)
   return {
-    labels: chosen.flatMap((column) => findColumn(column, file, newer)?.letter ?? []),
-    gone: chosen.filter((column) => !findColumn(column, file, newer)),
+    labels: chosen.flatMap((column) => find(column)?.letter ?? []),
+    gone: chosen.filter((column) => !find(column)),
   }
-}
-
-/** Columns that have one heading keep their order. */
-function findColumn({ index, heading }: Column, former: ClassFile, newer: ClassFile): Column | undefined {
-  if (normalize(heading) === '') return newer.table?.columns[index]
-  const withHeading = ({ table }: ClassFile) =>
-    table?.columns.filter((other) => normalize(other.heading) === normalize(heading)) ?? []
-  return withHeading(newer)[withHeading(former).findIndex((other) => other.index === index)]
 }

@@ -230,12 +230,16 @@ test('a newer export keeps the marking, and asks before anything is lost', async
 
   const corrected = form(ada, bob, ...late, ['John', '', failure])
   await update(corrected)
-  await expect(question).toContainText(/Jhon \(Row 2\).*will be deleted/)
+  const target = question.getByRole('combobox', { name: 'Your entries for Jhon (Row 2)' })
+  await expect(target).toHaveAccessibleDescription('Your points for “Written explanation”: 2 / 4')
+  await expect(question.getByRole('button', { name: 'Update', exact: true })).toBeDisabled()
   await audit(page, 'update')
+  await target.selectOption('Delete them')
+  await expect(question.getByRole('button', { name: 'Update and delete these entries' })).toBeEnabled()
   await question.getByRole('button', { name: 'Cancel' }).click()
   await expect(pointsOf('Jhon')).toHaveValue('2')
   await update(corrected)
-  await tick(page, /^Move my entries to John/)
+  await target.selectOption('John (Row 6)')
   await question.getByRole('button', { name: 'Update', exact: true }).click()
   await expect(page.getByText('0 new rows, 1 changed, 0 removed, 4 unchanged.')).toBeVisible()
   await expect(pointsOf('John')).toHaveValue('2')
@@ -255,7 +259,38 @@ test('a newer export keeps the marking, and asks before anything is lost', async
   await expect(question).toContainText(/Bob Kahn \(Row 5.*Your entries are kept/)
   await question.getByRole('button', { name: 'Update', exact: true }).click()
   await expect(page.getByText('0 new rows, 0 changed, 1 removed, 4 unchanged.')).toBeVisible()
+  await page.getByRole('button', { name: 'Keep my marking' }).click()
   await expect(page.getByRole('row', { name: /^Bob Kahn Row 3/ })).toContainText('3.5 / 5')
+})
+
+test('a long question is answered with the keyboard, and a new row gets the entries of only one @exhaustive', async ({
+  page,
+}) => {
+  const letters = [...'ABCDEFGHIJKL']
+  const list = (prefix: string) =>
+    ['Ada', ...letters.map((letter) => prefix + letter)].map((name) => `${name} ${SOLUTION}`)
+  const question = page.getByRole('dialog', { name: 'Update the class?' })
+  const targetOf = (name: string) => question.getByRole('combobox', { name: `Your entries for ${name}` })
+  const pointsOf = (name: string) => page.getByRole('textbox', { name: `Written explanation, ${name}` })
+  await page.goto('./#/marking')
+  await choose(page, 'Choose a file', [textFile('list.txt', list('Old').join('\n'))])
+  await tick(page, /two leaders/)
+  await page.getByRole('textbox', { name: 'Points for “Written explanation”' }).fill('20')
+  for (const [index, letter] of letters.entries()) await pointsOf(`Old${letter}`).fill(String(index + 1))
+
+  await choose(page, 'Update from a file', [textFile('newer.txt', list('New').join('\n'))])
+  await expect(question.getByRole('status').last()).toHaveText('12 rows are left to decide.')
+  await question.getByRole('button', { name: 'Next rows' }).press('Enter')
+  await page.keyboard.press('Tab')
+  await expect(targetOf('OldK')).toBeFocused()
+  await page.keyboard.type('NewC')
+  await expect(targetOf('OldL').getByRole('option', { name: /^New/ })).toHaveCount(11)
+  await audit(page, 'long update')
+  await question.getByRole('button', { name: 'Delete the remaining entries' }).press('Enter')
+  await expect(question.getByRole('button', { name: 'Update and delete these entries' })).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect(pointsOf('NewC')).toHaveValue('11')
+  await expect(pointsOf('NewK')).toHaveValue('')
 })
 
 test('a teacher adjusts marks, marks explanations and comments, and Moodle’s feedback is kept', async ({ page }) => {
@@ -406,7 +441,9 @@ test('marking follows a new weight and a newer worksheet, and a resubmission is 
   await expect(bob).toContainText('10 / 20')
 })
 
-test('a newer worksheet needs a newer archive if a student has submitted since', async ({ page }) => {
+test('a newer worksheet needs a newer archive if a student has submitted since, and a replaced report is flagged', async ({
+  page,
+}) => {
   const worksheet = (bobsDate: string) =>
     textFile(
       'Grades.csv',
@@ -432,6 +469,19 @@ test('a newer worksheet needs a newer archive if a student has submitted since',
     friday,
   ])
   await expect(bob).toContainText('20 / 20')
+
+  const ada = page.getByRole('row', { name: /^Ada King/ })
+  async function updateReport(report: string): Promise<void> {
+    const zip = await buildArchive({ ...newerFiles, 'Ada King_11_assignsubmission_file/report.pdf': report })
+    await choose(page, 'Update from a file', [{ ...ARCHIVE, name: `${report}.zip`, buffer: Buffer.from(zip) }])
+    await expect(page.getByText(`${report}.zip + Grades.csv`)).toBeVisible()
+  }
+  await updateReport('first')
+  await page.getByRole('button', { name: /^Adjust .* Ada King/ }).click()
+  await page.getByRole('textbox', { name: /two leaders.*Ada King/ }).fill('0.5')
+  await expect(ada).toContainText('10 / 20')
+  await updateReport('other')
+  await expect(ada).toContainText(/changed after you marked it.*Mark by hand/)
 })
 
 function textFile(name: string, text: string): typeof ARCHIVE {

@@ -1,31 +1,40 @@
 // Asks before an update that could lose something: rows, entries, chosen columns, or the marking of another assignment.
-import { useId, useState } from 'react'
-import type { Submission } from '../../../marking/reading/submission.ts'
+import { useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { listColumns } from '../../../marking/texts.ts'
-import type { RemovedRow } from '../../../marking/update/classUpdate.ts'
-import { Checkbox } from '../../ui/components/Checkbox.tsx'
+import type { RemovedRow } from '../../../marking/update/losses.ts'
 import controls from '../../ui/components/controls.module.css'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import css from './MarkingPage.module.css'
 import { type UpdateQuestion, useMarking } from './markingStore.ts'
+import { type Decision, RemovedRows } from './RemovedRows.tsx'
 import { markingTexts } from './texts.ts'
-import { confirmUpdate } from './updateClass.ts'
 
-export function UpdateDialog({ update, losses, openAsOtherClass }: UpdateQuestion) {
+const ORDER: readonly RemovedRow['entries'][] = ['deleted', 'kept', 'none']
+
+export function UpdateDialog({ update, losses, confirm, openAsOtherClass }: UpdateQuestion) {
   const text = useText()
   const texts = useTexts(markingTexts)
-  const listId = useId()
-  const [moved, setMoved] = useState<readonly Submission[]>([])
+  const updateButton = useRef<HTMLButtonElement>(null)
+  const [decisions, setDecisions] = useState<ReadonlyMap<RemovedRow, Decision | undefined>>(new Map())
   const { mayBeNextHomework, goneColumns } = update
-  const removed = losses.removed.toSorted((a, b) => Number(b.entries === 'deleted') - Number(a.entries === 'deleted'))
+  const removed = ORDER.flatMap((kind) => losses.removed.filter(({ entries }) => entries === kind))
+  const moves = [...decisions].flatMap(([row, decision]) =>
+    typeof decision === 'object' ? { former: row.submission, newer: decision.submission } : [],
+  )
+  const endangered = removed.filter(({ entries }) => entries === 'deleted')
+  const toDecide = endangered.filter(({ candidates }) => candidates.length > 0)
+  const undecided = toDecide.filter((row) => !decisions.get(row))
   const deletesEntries =
-    losses.hasStrayEntries ||
-    removed.some(({ submission, entries }) => entries === 'deleted' && !moved.includes(submission))
+    losses.hasStrayEntries || endangered.some((row) => row.candidates.length === 0 || decisions.get(row) === 'delete')
+  const isRisky = mayBeNextHomework || deletesEntries || undecided.length > 0
   const cancel = () => useMarking.setState({ updateQuestion: null })
 
-  function move(submission: Submission, isMoved: boolean): void {
-    setMoved(isMoved ? [...moved, submission] : moved.filter((other) => other !== submission))
+  function deleteRemaining(): void {
+    // The button that was pressed is about to disappear, and the next is disabled until then.
+    flushSync(() => setDecisions(new Map([...decisions, ...undecided.map((row) => [row, 'delete'] as const)])))
+    updateButton.current?.focus()
   }
 
   return (
@@ -34,20 +43,21 @@ export function UpdateDialog({ update, losses, openAsOtherClass }: UpdateQuestio
         {mayBeNextHomework && <p>{texts.mayBeNextHomework}</p>}
         {goneColumns.length > 0 && <p>{texts.columnsGone(text(listColumns(goneColumns)))}</p>}
         {removed.length > 0 && (
-          <>
-            <p id={listId}>{texts.rowsGone(removed.length)}</p>
-            {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls, also with the keyboard */}
-            <ul aria-labelledby={listId} tabIndex={0}>
-              {removed.map((row) => (
-                <Removed
-                  key={row.submission.keys[0]}
-                  row={row}
-                  isMoved={moved.includes(row.submission)}
-                  onMove={(isMoved) => move(row.submission, isMoved)}
-                />
-              ))}
-            </ul>
-          </>
+          <RemovedRows
+            rows={removed}
+            decisions={decisions}
+            onDecide={(row, decision) => setDecisions(new Map(decisions).set(row, decision))}
+          />
+        )}
+        {toDecide.length > 1 && (
+          <p className={css.status}>
+            <span role="status">{texts.rowsToDecide(undecided.length)}</span>
+            {undecided.length > 0 && (
+              <button type="button" className={controls.link} onClick={deleteRemaining}>
+                {texts.deleteRemaining}
+              </button>
+            )}
+          </p>
         )}
         {losses.hasStrayEntries && <p>{texts.strayEntries}</p>}
         <div className={css.buttons}>
@@ -57,9 +67,11 @@ export function UpdateDialog({ update, losses, openAsOtherClass }: UpdateQuestio
             </button>
           )}
           <button
+            ref={updateButton}
             type="button"
-            className={mayBeNextHomework || deletesEntries ? controls.button : controls.primary}
-            onClick={() => confirmUpdate(update, moved)}
+            className={isRisky ? controls.button : controls.primary}
+            disabled={undecided.length > 0}
+            onClick={() => confirm(moves)}
           >
             {deletesEntries ? texts.updateAndDelete : texts.update}
           </button>
@@ -69,35 +81,5 @@ export function UpdateDialog({ update, losses, openAsOtherClass }: UpdateQuestio
         </div>
       </div>
     </Dialog>
-  )
-}
-
-interface RemovedProps {
-  readonly row: RemovedRow
-  readonly isMoved: boolean
-  onMove(isMoved: boolean): void
-}
-
-function Removed({ row: { submission, sheet, entries, partner }, isMoved, onMove }: RemovedProps) {
-  const texts = useTexts(markingTexts)
-
-  function describe({ row, name, id, otherIds }: Submission): string {
-    const details = [sheet, texts.rowNumber(row), id, ...otherIds].filter((detail) => detail && detail !== name)
-    return name ? `${name} (${details.join(' · ')})` : details.join(' · ')
-  }
-
-  return (
-    <li>
-      <strong>{describe(submission)}</strong>
-      <p>{isMoved ? texts.entriesMoved : texts.removedEntries[entries]}</p>
-      {partner && (
-        <Checkbox
-          className={css.inline}
-          label={texts.moveEntries(describe(partner))}
-          isChecked={isMoved}
-          onChange={onMove}
-        />
-      )}
-    </li>
   )
 }

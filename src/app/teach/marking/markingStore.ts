@@ -14,7 +14,9 @@ import type { ClassFile, FileChoice } from '../../../marking/reading/classFile.t
 import type { ClassSource } from '../../../marking/reading/classSource.ts'
 import type { Student } from '../../../marking/student.ts'
 import { changeAdjustment, enterForStudent } from '../../../marking/studentAdjustment.ts'
-import type { ClassUpdate, Losses, RowCounts } from '../../../marking/update/classUpdate.ts'
+import type { ClassUpdate, RowCounts } from '../../../marking/update/classUpdate.ts'
+import type { Losses } from '../../../marking/update/losses.ts'
+import type { Pair } from '../../../marking/update/pairRows.ts'
 import type { Grade } from '../../../runs/grading/gradeResult.ts'
 import { browser } from '../../../session/navigation/browser.ts'
 import { MARKING_LINK } from '../../../session/navigation/router.ts'
@@ -31,6 +33,8 @@ import { MARKING_FAILED } from './texts.ts'
 export interface UpdateQuestion {
   readonly update: ClassUpdate
   readonly losses: Losses
+  /** `moves` are the removed rows that the teacher has paired with new ones. */
+  confirm(moves: readonly Pair[]): void
   openAsOtherClass(): void
 }
 

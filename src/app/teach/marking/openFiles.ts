@@ -9,7 +9,8 @@ import { readStart, readWhole } from '../../../marking/reading/inputFile.ts'
 import * as texts from '../../../marking/texts.ts'
 import { isMarkingFile } from '../../../runs/files/isMarkingFile.ts'
 import { prepareToAddFromMoodle } from './addFromMoodle.ts'
-import { describeError, replaceWork, useMarking } from './markingStore.ts'
+import { type Action, attempt } from './attempt.ts'
+import { replaceWork, useMarking } from './markingStore.ts'
 import { prepareToUpdate } from './updateClass.ts'
 
 /** Base64 makes the largest class a third larger. */
@@ -47,22 +48,6 @@ export function openDroppedFile(file: File): Promise<void> {
   })
 }
 
-type Action = () => void
-
-let latestAttempt = new AbortController()
-
-/** Runs the action that `prepare` returns or shows its error, unless the teacher has since chosen something else. */
-async function attempt(prepare: (signal: AbortSignal) => Promise<Action>): Promise<void> {
-  latestAttempt.abort()
-  latestAttempt = new AbortController()
-  const { signal } = latestAttempt
-  useMarking.setState({ error: null, isComparing: false, updateQuestion: null })
-  const action = await prepare(signal).catch((error) => () => useMarking.setState({ error: describeError(error) }))
-  if (signal.aborted) return
-  useMarking.setState({ isComparing: false })
-  action()
-}
-
 async function readFolder(files: readonly File[]): Promise<ClassSource> {
   const [name = ''] = files[0]?.webkitRelativePath.split('/') ?? []
   const entries = files.map((file) => toEntry(file.webkitRelativePath.slice(name.length + 1), file))
@@ -92,7 +77,7 @@ async function prepareToAdd(added: ClassSource, signal: AbortSignal): Promise<Ac
   const { source, file } = useMarking.getState()
   // A worksheet can also be joined to folders that are named after Moodle's groups.
   const isWorksheetForFolder = source?.folder && added.table && isFromMoodle({}, await readClassFile(added.table))
-  if ((source && isFromMoodle(source, file)) || isWorksheetForFolder) return prepareToAddFromMoodle(added)
+  if ((source && isFromMoodle(source, file)) || isWorksheetForFolder) return prepareToAddFromMoodle(added, signal)
   return prepareToUpdate(added, signal, () => void attempt(() => prepareToReplace(startWork(added))))
 }
 

@@ -65,8 +65,18 @@ const en = {
     kept: 'Your entries are kept, since this student has another row.',
     deleted: 'Your entries in this row will be deleted.',
   },
-  entriesMoved: 'Your entries in this row will be moved.',
-  moveEntries: (student: string) => `Move my entries to ${student}, who has the same answers`,
+  entriesOf: (student: string) => `Your entries for ${student}`,
+  moveOrDelete: 'Move them to a new row, or delete them…',
+  keepEntries: 'Keep them only in this student’s other rows',
+  deleteEntries: 'Delete them',
+  rowsToDecide: (count: number) =>
+    count === 0
+      ? 'Nothing is left to decide.'
+      : `${count} ${enFormat.plural(count, 'row is', 'rows are')} left to decide.`,
+  deleteRemaining: 'Delete the remaining entries',
+  previousRows: 'Previous rows',
+  nextRows: 'Next rows',
+  rowsShown: (first: number, last: number, total: number) => `${first} to ${last} of ${total}`,
   strayEntries: 'What you entered while the file was read with other columns belongs to no row, and will be deleted.',
   update: 'Update',
   updateAndDelete: 'Update and delete these entries',
@@ -199,8 +209,18 @@ const fr: typeof en = {
     kept: 'Vos saisies sont conservées, car cet étudiant a une autre ligne.',
     deleted: 'Vos saisies dans cette ligne seront supprimées.',
   },
-  entriesMoved: 'Vos saisies dans cette ligne seront reportées.',
-  moveEntries: (student) => `Reporter mes saisies sur ${student}, qui a les mêmes réponses`,
+  entriesOf: (student) => `Vos saisies pour ${student}`,
+  moveOrDelete: 'Les reporter sur une nouvelle ligne ou les supprimer…',
+  keepEntries: 'Les garder seulement dans les autres lignes de cet étudiant',
+  deleteEntries: 'Les supprimer',
+  rowsToDecide: (count) =>
+    count === 0
+      ? 'Il ne reste aucune ligne à traiter.'
+      : `Il reste ${count} ${frFormat.plural(count, 'ligne', 'lignes')} à traiter.`,
+  deleteRemaining: 'Supprimer les saisies restantes',
+  previousRows: 'Lignes précédentes',
+  nextRows: 'Lignes suivantes',
+  rowsShown: (first, last, total) => `${first} à ${last} sur ${total}`,
   strayEntries:
     'Ce que vous avez saisi quand le fichier était lu avec d’autres colonnes ne correspond à aucune ligne, et sera supprimé.',
   update: 'Actualiser',
