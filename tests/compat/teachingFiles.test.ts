@@ -1,8 +1,8 @@
-// The plans, plan links, saved markings and progress files of releases b1056470, 1.1.0 and 1.8.0 to 2.2.0 must keep opening.
+// The plans, plan links, saved markings and progress files of releases b1056470, 1.1.0 and 1.8.0 onwards must keep opening.
 
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { BUILT_INS } from '../../src/app/learn/course/builtIns.ts'
 import { isPartDone, partKey } from '../../src/app/learn/course/planProgress.ts'
 import { loadBrief } from '../../src/app/teach/projector/brief.ts'
@@ -21,6 +21,10 @@ import { parsePlanFile } from '../../src/runs/plans/planFile.ts'
 import { readPlanLink } from '../../src/runs/plans/planLink.ts'
 import { readPlanFile } from '../../src/runs/plans/readPlan.ts'
 import { parseProgressFile } from '../../src/runs/progress/progressFile.ts'
+import { readFiles } from '../marking/classFiles.ts'
+import { markSource } from '../marking/markSource.ts'
+import { addFromMoodle } from '../marking/updateWork.ts'
+import { buildArchive } from '../tools/archive.ts'
 
 const read = (name: string) => readFileSync(join(import.meta.dirname, 'files', name))
 
@@ -205,6 +209,41 @@ test('a marking of 2.1.0 keeps the points of a line with two names, and the row 
     (await reopenMarking('marking-two-names.json', 1, ids)).rows.slice(-2).map(({ earned }) => earned)
   expect(await lastTwo([])).toEqual([0.9, 0.9])
   expect(await lastTwo(['A', 'B'])).toEqual([0.9, null])
+})
+
+// In both, three students attached a report, and Cy replaced his after it was marked.
+describe.each([
+  ['marking-reports.json', 6, [true, true, true]],
+  ['marking-checksums.json', 7, [false, true, true]],
+])('%s, of version %i,', (name, version, outdatedByArchive) => {
+  async function listOutdatedAfter(reports: readonly string[], hasWorksheet: boolean): Promise<boolean[]> {
+    const saved = readMarkingFile(read(name))
+    const files = saved.source.folder?.files.map(({ path }, index) => [path, `%PDF-1.7 ${reports[index]}`]) ?? []
+    const added = await readFiles({
+      'class.zip': await buildArchive(Object.fromEntries(files)),
+      ...(hasWorksheet && { 'Grades.csv': saved.source.table?.bytes ?? '' }),
+    })
+    const { source, choice, assigned, adjustments } = await addFromMoodle(saved, added)
+    const students = await markSource(source, choice, assigned)
+    return students.map((student) => adjustmentOf(student, adjustments).outdated.length > 0)
+  }
+
+  test('opens with its live entries and its outdated one', async () => {
+    expect(JSON.parse(read(name).toString()).faultlineMarking).toBe(version)
+    expect((await reopenMarking(name, 1)).rows).toMatchObject([
+      { earned: 0.75, isOutdated: false },
+      { earned: 0.5, isOutdated: false },
+      { earned: null, isOutdated: true },
+    ])
+  })
+
+  test('keeps no entry on a report that a newer archive may have replaced', async () => {
+    expect(await listOutdatedAfter(['first', 'later', 'other'], false)).toEqual(outdatedByArchive)
+  })
+
+  test('keeps its live entries if a newer worksheet has the same dates', async () => {
+    expect(await listOutdatedAfter(['first', 'first', 'other'], true)).toEqual([false, false, true])
+  })
 })
 
 test.each([
