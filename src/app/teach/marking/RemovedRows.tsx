@@ -94,12 +94,13 @@ function Removed({ row, decision, taken, onDecide }: RemovedProps) {
     return name ? `${name} (${details.join(' · ')})` : details.join(' · ')
   }
 
+  const titleOf = (other: ShownRow) => [nameOf(other), shorten(other)].filter(Boolean).join(' · ')
   const toValue = (one: Decision | undefined) => (typeof one === 'object' ? String(one.submission.row) : (one ?? ''))
   const { compare } = new Intl.Collator(language, { numeric: true })
   // Each title starts with the name, so that typing it finds the row.
   const moves = candidates
     .filter((other) => other === decision || !taken.has(other))
-    .map((other) => ({ value: toValue(other), title: [nameOf(other), shorten(other)].filter(Boolean).join(' · ') }))
+    .map((other) => ({ value: toValue(other), title: titleOf(other) }))
     .sort((a, b) => compare(a.title, b.title))
   const others =
     entries === 'kept'
@@ -129,6 +130,7 @@ function Removed({ row, decision, taken, onDecide }: RemovedProps) {
             id={selectId}
             describedBy={entriesId}
             value={toValue(decision)}
+            {...(typeof decision === 'object' && { shownTitle: texts.moveTo(titleOf(decision)) })}
             choices={[...others, ...moves]}
             onChange={handleChange}
           />

@@ -66,7 +66,8 @@ const en = {
     deleted: 'Your entries in this row will be deleted.',
   },
   entriesOf: (student: string) => `Your entries for ${student}`,
-  moveOrDelete: 'Move them to a new row, or delete them…',
+  moveOrDelete: 'Move these entries to a new row, or delete them…',
+  moveTo: (row: string) => `Move them to ${row}`,
   keepEntries: 'Keep them only in this student’s other rows',
   deleteEntries: 'Delete them',
   rowsToDecide: (count: number) =>
@@ -210,7 +211,8 @@ const fr: typeof en = {
     deleted: 'Vos saisies dans cette ligne seront supprimées.',
   },
   entriesOf: (student) => `Vos saisies pour ${student}`,
-  moveOrDelete: 'Les reporter sur une nouvelle ligne ou les supprimer…',
+  moveOrDelete: 'Reporter ces saisies sur une nouvelle ligne, ou les supprimer…',
+  moveTo: (row) => `Les reporter sur ${row}`,
   keepEntries: 'Les garder seulement dans les autres lignes de cet étudiant',
   deleteEntries: 'Les supprimer',
   rowsToDecide: (count) =>
@@ -250,7 +252,7 @@ const fr: typeof en = {
   solvedBy: (count, total) => `résolu par ${count} sur ${total}`,
   points: 'Points',
   pointsUnit: 'pt',
-  pointsFor: (title) => `Points pour « ${title} »`,
+  pointsFor: (title) => `Points pour « ${title} »`,
   invalidPoints: 'Saisissez un nombre, par exemple 2 ou 0,5.',
   writtenExplanation: 'Explication écrite',
   explanationHint: 'Vous la notez pour chaque étudiant.',
@@ -270,7 +272,7 @@ const fr: typeof en = {
   incomplete:
     'La correction est en cours, et les totaux peuvent encore changer. Vous pourrez télécharger les résultats quand toutes les lignes seront prêtes.',
   pending: 'correction en cours',
-  yourPoints: (title, points) => `Vos points pour « ${title} » : ${points}`,
+  yourPoints: (title, points) => `Vos points pour « ${title} » : ${points}`,
   yourComment: (comment) => `Votre commentaire : ${comment}`,
   unjudged: (count) =>
     `${count} ${frFormat.plural(count, 'ligne contient', 'lignes contiennent')} une réponse qui n’a pas pu être évaluée.`,
