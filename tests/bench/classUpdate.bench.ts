@@ -29,6 +29,9 @@ const CHANGES: Readonly<Record<string, (row: Row, index: number) => Row[]>> = {
   'every tenth student has sent the form again': (row, index) =>
     index % 10 === 0 ? [row, [row[0], row[1], LINK, 'Neither side hears the other.']] : [row],
   'every name is corrected': ([name, ...others]) => [[`${name} Jr`, ...others]],
+  'two students in five have another link': ([name, email, link, why], index) => [
+    [name, email, index % 5 < 2 ? link.replace('at+1s', 'at+2s') : link, why],
+  ],
 }
 
 export async function measure(): Promise<BenchResult> {
