@@ -366,6 +366,14 @@ test.each([
   ['no leading zero', 'Q2', 'solved;007', 'solved;7', LIVE],
   ['lost what Windows-1252 lacks', 'Why', 'solved;if votes ≥ 3', 'solved;if votes ? 3', LIVE],
   ['another timestamp', 'Sent', 'solved;2027/01/08 9:00:01', 'solved;2027/01/09 9:30:00', LIVE],
+  [
+    'another answer under a heading like a teacher’s',
+    'Votre correction',
+    'solved;quorum',
+    'solved;bail',
+    OUTDATED_WORDS,
+  ],
+  ['another note of the teacher’s', 'Teacher’s notes', 'solved;late', 'solved;accepted', LIVE],
   ['another group', 'Group', 'solved;A', 'solved;B', LIVE],
 ])('a row has %s', async (_, heading, former, newer, entries) => {
   const withAnn = (cells: string) =>

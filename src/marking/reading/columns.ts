@@ -151,10 +151,10 @@ function letterOf(index: number): string {
   return (index < 26 ? '' : letterOf(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26))
 }
 
-function hasNoAnswerByHeading({ words }: ColumnData): boolean {
-  return [headings.isEmail, headings.isIdentifier, headings.isCategory, headings.suggestsTeacher].some((is) =>
-    is(words),
-  )
+function hasNoAnswerByHeading({ heading, words }: ColumnData): boolean {
+  // A question to the student may mention a teacher or a correction.
+  const isTeachers = headings.suggestsTeacher(words) && !/\?$|\b(?:your|votre)\b/i.test(heading)
+  return isTeachers || headings.isEmail(words) || headings.isIdentifier(words) || headings.isCategory(words)
 }
 
 function isTeacherColumn(column: ColumnData, allColumns: readonly ColumnData[]): boolean {
