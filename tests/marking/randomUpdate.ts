@@ -42,17 +42,17 @@ export const ROW_CHANGES = ['kept', 'removed', 'edited', 'retouched', 'corrected
 
 export type RowChange = (typeof ROW_CHANGES)[number]
 
-/** Some differ only in their symbols, and two reports have the same size. */
+/** The first two of each kind are twins: they differ by a symbol or a digit, or have the same size. */
 const PIECES = {
   remark: [
-    '',
     'Safe only if the votes are < n/2, after 1.5 s',
     'Safe only if the votes are > n/2, after 15 s',
     'Both sides have ≥ 2 nodes, so each elects a leader.',
+    '',
   ],
-  short: ['', 'split brain', 'quorum', '<', '>', '3'],
-  address: ['', '', '', 'https://drive.example/file/1', 'https://drive.example/file/2'],
-  report: ['', '', '', 'first', 'other', 'a longer one'],
+  short: ['<', '>', 'split brain', 'quorum', '3', ''],
+  address: ['https://drive.example/file/1', 'https://drive.example/file/2', '', '', '', ''],
+  report: ['first', 'other', 'a longer one', '', '', ''],
 } as const
 const LATE_NAMES = ['Omar Diaz', 'Zoé Lee', 'Ann Roy']
 /** The last two change the guess about their column. */
@@ -102,8 +102,15 @@ export function newerExport(
     )
   })
   const rows = fc
-    .tuple(...changed, ...late)
-    .map((lists) => lists.flat())
+    .tuple(fc.tuple(...changed, ...late), fc.nat(8))
+    .map(([lists, student]) =>
+      // One student's name is corrected in all their rows.
+      lists
+        .flat()
+        .map((row) =>
+          changes.includes('corrected') && row.student === student ? { ...row, name: `Dr ${row.name}` } : row,
+        ),
+    )
     .filter((newer) => newer.length > 1 && newer.some(({ entries }) => entries.some(({ answer }) => answer)))
     .chain((newer) => fc.shuffledSubarray(newer, { minLength: newer.length }))
   const gainsNumbers = fc.constantFrom(false, changes.includes('sent again'))
@@ -146,7 +153,11 @@ function changeRow(
     { email: row.email.replace('example', 'exmaple') },
     { number: row.number.replace('27', '72') },
   )
-  const edit = fc.oneof(workFor(former), onePiece, fc.constant({ extra: 'a majority' }))
+  const twins = Object.entries(PIECES).flatMap(([key, [a, b]]) => {
+    const own = row[key as keyof typeof PIECES]
+    return own === a ? { [key]: b } : own === b ? { [key]: a } : []
+  })
+  const edit = fc.oneof(workFor(former), onePiece, fc.constantFrom<Partial<FormRow>>(...twins, { extra: 'a majority' }))
   // Without identifiers, nothing tells a namesake who takes a student's place from that student.
   const namesake = lateRow(former, row.name, 110 + origin)
   const results: Record<RowChange, fc.Arbitrary<FormRow[]>> = {

@@ -452,6 +452,13 @@ test('without names, the entries follow the cells, and no other time is taken fo
   expect(await update(work, former.replace('9:00:07', '9:00:41'))).toMatchObject({ removed: ['*'] })
 })
 
+test('short answers that are taken for names pair no rows, and are compared', async () => {
+  const withRow = (row: string) => table('Candidate;Link;Q2', row, '4712;solved;Lease', '4713;failed;Epoch')
+  const work = await enterInAll(await open(withRow('4711;solved;Quorum')))
+  expect((await update(work, withRow('4714;failed;Quorum'))).removed).toEqual(['Quorum* > Quorum'])
+  expect(await printBoth((await update(work, withRow('4711;solved;Fencing'), [2])).work)).toBe(OUTDATED_WORDS)
+})
+
 test('a late namesake does not get the entries of a student whose name was corrected', async () => {
   const headings = 'Name;Link;Why'
   const work = await enterInAll(await open(table(headings, 'Ann Reed;failed;A cut.', 'Bo Tarn;solved;Two sides.')))

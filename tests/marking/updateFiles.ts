@@ -20,7 +20,7 @@ export interface Setting extends Population {
   readonly laterIds?: readonly string[]
   /** What can happen to a row, if not everything. */
   readonly changes?: readonly RowChange[]
-  /** Set if the former marking cannot tell that a report is the same. */
+  /** Set if the former marking knows too little of a report to tell that it is the same. */
   readonly lacksSizes?: true
 }
 
@@ -115,6 +115,8 @@ function inFiles({ items, rows }: Export, hasDates = false) {
 const folder = (drawn: Export) => toSource(inFiles(drawn), 'a folder')
 const moodle = (drawn: Export, hasDates: boolean) => toSource(inFiles(drawn, hasDates), 'Moodle’s two downloads')
 
+const worksheet = async (drawn: Export) => ({ table: (await moodle(drawn, true)).table ?? expect.unreachable() })
+
 function without(keys: readonly (keyof FolderFile)[], source: ClassSource): ClassSource {
   if (!source.folder) return source
   const files = source.folder.files.map((file) => ({
@@ -193,6 +195,12 @@ export const SETTINGS: Readonly<Record<string, Setting>> = {
   'Moodle’s worksheet alone': {
     ...IN_MOODLE,
     changes: DATED,
-    write: async (drawn) => ({ table: (await moodle(drawn, true)).table ?? expect.unreachable() }),
+    write: worksheet,
+  },
+  'Moodle’s worksheet, and then both downloads': {
+    ...IN_MOODLE,
+    changes: DATED,
+    lacksSizes: true,
+    write: (drawn, isNewer) => (isNewer ? moodle(drawn, true) : worksheet(drawn)),
   },
 }

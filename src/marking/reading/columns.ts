@@ -116,7 +116,17 @@ export function chooseColumns(headingRow: Row, rows: readonly Row[], choice: Col
       !headings.isCategory(column.words) &&
       !isSameInEveryRow(column),
   )
-  const notAnswers = [...names.matches, ...givenIds, ...teacherColumns, ...allColumns.filter(hasNoAnswerByHeading)]
+  // Cells that only look like names may be short answers.
+  const sureNames = names.matches.filter(
+    ({ words }) => headings.isStudentHeading(words) || headings.containsWordForName(words),
+  )
+  const notAnswers = [
+    ...givenNames,
+    ...sureNames,
+    ...givenIds,
+    ...teacherColumns,
+    ...allColumns.filter(hasNoAnswerByHeading),
+  ]
   return {
     columns,
     notAnswers: notAnswers.filter((column) => ![...links.matches, ...explanations].includes(column)).map(toColumn),

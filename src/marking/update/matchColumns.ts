@@ -68,7 +68,7 @@ function hasHeading({ heading }: Column): boolean {
   return normalize(heading) !== ''
 }
 
-function isNoAnswer({ index }: Column, { notAnswers }: ClassTable): boolean {
+export function isNoAnswer({ index }: Column, { notAnswers }: ClassTable): boolean {
   return notAnswers.some((other) => other.index === index)
 }
 

@@ -7,6 +7,7 @@ import { areRelated, isSameName, keyOfName } from '../reading/names.ts'
 import type { Submission } from '../reading/submission.ts'
 import { describeRows, type RowContent, type Rows } from './describeRows.ts'
 import { toKey } from './handedIn.ts'
+import { isNoAnswer } from './matchColumns.ts'
 import { findRelatives, type Relatives } from './relatives.ts'
 
 export interface Pair {
@@ -17,7 +18,7 @@ export interface Pair {
 export interface Row extends RowContent, Relatives {
   readonly submission: Submission
   readonly identity: Identity
-  /** The key of its name or, if it has none, of what stands for it. */
+  /** The key of its name or, if it has none, of what stands for it. Empty if the column of names is a mere guess. */
   readonly name: string
   readonly ids: Readonly<Record<(typeof ID_KINDS)[number], readonly string[]>>
   /** The name and all the identifiers. */
@@ -146,8 +147,9 @@ function listDiffering(a: Row, b: Row): (typeof ID_KINDS)[number][] {
   return ID_KINDS.filter((kind) => hasOwn(a.ids[kind], b.ids[kind]) && hasOwn(b.ids[kind], a.ids[kind]))
 }
 
-function listRows({ submissions }: Rows, contents: ReadonlyMap<Submission, RowContent>): Row[] {
+function listRows({ submissions, table, columns }: Rows, contents: ReadonlyMap<Submission, RowContent>): Row[] {
   const relatives = findRelatives(submissions)
+  const isGuess = table && columns?.names.some((column) => !isNoAnswer(column, table))
   return readIdentities(submissions).map((identity, index) => {
     const submission = submissions[index] as Submission
     const { chosen } = identity
@@ -161,7 +163,7 @@ function listRows({ submissions }: Rows, contents: ReadonlyMap<Submission, RowCo
       number: values.filter(isFullNumber).map(digitsOf),
       login: values.filter((id) => !isAddress(id) && !isFullNumber(id)),
     }
-    const name = keyOfName(submission.name) || chosenKey
+    const name = (isGuess ? '' : keyOfName(submission.name)) || chosenKey
     const labels = [...new Set([name, ...Object.values(ids).flat()])].filter(Boolean)
     const described = { ...(contents.get(submission) as RowContent), ...(relatives.get(submission.row) as Relatives) }
     return { ...described, submission, identity, name, ids, labels }
