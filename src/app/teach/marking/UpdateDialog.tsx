@@ -1,6 +1,5 @@
 // Asks before an update that could lose something: rows, entries, chosen columns, or the marking of another assignment.
 import { useRef, useState } from 'react'
-import { flushSync } from 'react-dom'
 import { listColumns } from '../../../marking/texts.ts'
 import type { RemovedRow } from '../../../marking/update/losses.ts'
 import controls from '../../ui/components/controls.module.css'
@@ -16,7 +15,7 @@ const ORDER: readonly RemovedRow['entries'][] = ['deleted', 'kept', 'none']
 export function UpdateDialog({ update, losses, confirm, openAsOtherClass }: UpdateQuestion) {
   const text = useText()
   const texts = useTexts(markingTexts)
-  const updateButton = useRef<HTMLButtonElement>(null)
+  const status = useRef<HTMLSpanElement>(null)
   const [decisions, setDecisions] = useState<ReadonlyMap<RemovedRow, Decision | undefined>>(new Map())
   const { mayBeNextHomework, goneColumns } = update
   const removed = ORDER.flatMap((kind) => losses.removed.filter(({ entries }) => entries === kind))
@@ -32,9 +31,9 @@ export function UpdateDialog({ update, losses, confirm, openAsOtherClass }: Upda
   const cancel = () => useMarking.setState({ updateQuestion: null })
 
   function deleteRemaining(): void {
-    // The button that was pressed is about to disappear, and the next is disabled until then.
-    flushSync(() => setDecisions(new Map([...decisions, ...undecided.map((row) => [row, 'delete'] as const)])))
-    updateButton.current?.focus()
+    // The button that was pressed is about to disappear.
+    status.current?.focus()
+    setDecisions(new Map([...decisions, ...undecided.map((row) => [row, 'delete'] as const)]))
   }
 
   return (
@@ -51,7 +50,9 @@ export function UpdateDialog({ update, losses, confirm, openAsOtherClass }: Upda
         )}
         {toDecide.length > 1 && (
           <p className={css.status}>
-            <span role="status">{texts.rowsToDecide(undecided.length)}</span>
+            <span ref={status} role="status" tabIndex={-1}>
+              {texts.rowsToDecide(undecided.length)}
+            </span>
             {undecided.length > 0 && (
               <button type="button" className={controls.link} onClick={deleteRemaining}>
                 {texts.deleteRemaining}
@@ -67,7 +68,6 @@ export function UpdateDialog({ update, losses, confirm, openAsOtherClass }: Upda
             </button>
           )}
           <button
-            ref={updateButton}
             type="button"
             className={isRisky ? controls.button : controls.primary}
             disabled={undecided.length > 0}
