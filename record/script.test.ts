@@ -101,10 +101,12 @@ test('a plan’s script reads its slides and lessons, and leaves out a story’s
     { ...common, kind: 'slide', points: untranslated('One *point*\nAnother') },
     { ...common, kind: 'lesson', id: 'saga' },
     { ...story, step: 'stuck' },
+    { ...common, kind: 'lesson', id: 'saga', section: 'the-problem' },
   ] as const
   const script = await writeScript({ name: 'plan', plan: { title: untranslated('Week 1'), parts } }, 'en', 'full')
   const texts = script.lines.map(({ text }) => text)
   expect(texts.slice(0, 6)).toEqual(['Week 1', 'A title', 'One *point*', 'Another', 'A title', saga.card.summary.en])
+  expect(texts.at(-1)).toMatch(/^Placing an order involves four services/)
   expect(script.parts[2]?.story?.steps.map(({ step, explanation }) => [step.id, explanation.length > 0])).toEqual([
     ['stuck', false],
     ['operator-resumes', false],

@@ -1,6 +1,9 @@
 // Works out a film's lines without a browser, so that they can be spoken or recorded before it is filmed.
 
+import { join } from 'node:path'
+import { renderMarkdownFile } from '../build/lesson.ts'
 import { openingStory } from '../src/app/learn/course/openingStory.ts'
+import { lessonFolder } from '../src/app/learn/lesson/lessonList.ts'
 import { loadBrief } from '../src/app/teach/projector/brief.ts'
 import { findStory } from '../src/pattern-api/prediction.ts'
 import { loadPattern } from '../src/patterns/loadPattern.ts'
@@ -52,7 +55,7 @@ export interface PartScript {
   readonly story: StoryScript | undefined
   /** The sentence on which a run ends, if it is known before the run has played. */
   readonly closing: Line | undefined
-  /** What the class must do, a slide's points, or a lesson's summary. */
+  /** What the class must do, a slide's points, a lesson's summary or a section's first paragraph. */
   readonly brief: readonly Line[]
 }
 
@@ -81,7 +84,7 @@ export async function writeScript(film: Film, lang: Language, kind: ScriptKind):
     const title = film.link ? undefined : addLine(part.title[lang])
     const opening = openingStory(part)
     const story = opening ? await loadStoryScript(opening, { lang, kind }, addLine) : undefined
-    const { paragraphs, goals = [] } = await loadBrief(part, lang)
+    const { paragraphs, goals = [] } = await loadBrief(part, lang, readLesson)
     // In a plan, a run's instructions take the place of its captions.
     const showsCaptions = part.kind === 'run' && (film.link || paragraphs.length === 0)
     const closing = showsCaptions ? await findClosing(part.link, lang) : undefined
@@ -95,6 +98,10 @@ export async function writeScript(film: Film, lang: Language, kind: ScriptKind):
     })
   }
   return { film, kind, purpose, cover, parts, lines }
+}
+
+async function readLesson(id: string, lang: Language): Promise<string> {
+  return renderMarkdownFile(join(import.meta.dirname, '../src', lessonFolder(id), `lesson.${lang}.md`))
 }
 
 function listCoverTexts({ plan, link }: Film, lang: Language): string[] {

@@ -115,6 +115,10 @@ export function isLinked(part: PlanPart): part is LinkedPart {
   return part.kind !== 'slide'
 }
 
+export function isSection(part: PlanPart): part is LessonPart & { readonly section: string } {
+  return part.kind === 'lesson' && part.section !== undefined
+}
+
 export function isSimulation(part: PlanPart): part is SimulationPart {
   return part.kind !== 'slide' && part.kind !== 'lesson'
 }

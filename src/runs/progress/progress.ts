@@ -13,7 +13,7 @@ export interface Dated {
 export interface Place extends Dated {
   /** The id of the story's step or of the lesson's section. */
   readonly part: string
-  /** The id of the course plan that the story was opened from. */
+  /** The id of the course plan that the story or the section was opened from. */
   readonly plan?: string
 }
 
@@ -40,6 +40,7 @@ export interface Progress {
 export const NO_PROGRESS: Progress = { done: {}, places: {}, answers: {}, scores: {} }
 
 export const lessonKey = (pattern: string): ProgressKey => `lesson:${pattern}`
+export const sectionKey = (lesson: string, section: string): ProgressKey => `lesson:${lesson}/${section}`
 export const storyKey = (pattern: string, story: string): ProgressKey => `story:${pattern}/${story}`
 export const challengeKey = (pattern: string, challenge: string): ProgressKey => `challenge:${pattern}/${challenge}`
 export const exerciseKey = (exercise: string): ProgressKey => `exercise:${exercise}`

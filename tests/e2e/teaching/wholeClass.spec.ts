@@ -119,7 +119,7 @@ test('the clicker goes through a whole class in both directions, and the speaker
   await pressAndExpect('Escape', page.getByRole('table'))
   await pressAndExpect('Shift+P', heading(page, 'Queue or log'))
   await pressAndExpect('PageDown', heading(page, 'Retries, in short'))
-  await expect(page.getByText((await loadPattern('retry'))?.card.summary.en ?? '?')).toBeVisible()
+  await expect(page.getByRole('listitem')).toHaveText([/^A retry hides a transient failure/])
 
   const retention = (await loadPattern('partitioned-log'))?.situations.find(({ id }) => id === 'retention')
   await pressAndExpect('PageDown', page.getByText(retention?.summary.en ?? '?'))
@@ -154,6 +154,7 @@ test('a student reads the slides in the plan, and continues with the other parts
   await page.getByRole('link', { name: 'Queue or log' }).click()
   await page.getByRole('link', { name: 'Next part Retries, in short' }).click()
   await expect(page.getByRole('heading', { name: 'In short' })).toBeInViewport()
+  await page.getByRole('checkbox', { name: 'Done' }).check()
   const next = page.getByRole('navigation', { name: 'Course plan' }).getByRole('link', { name: 'Next part' })
   await next.click()
   await expect(page.getByRole('navigation', { name: 'Course plan' })).toContainText('Retention')
@@ -177,7 +178,10 @@ test('Shift P returns to a slide, after Escape and after a reload', async ({ pag
   await expect(page.getByText('End of the course plan')).toBeVisible()
 })
 
-test('a student continues at the section that they left, and ticks it to go on', async ({ page }) => {
+test('each section is ticked by itself, and only reading the whole lesson ticks them all', async ({
+  page,
+  context,
+}) => {
   const dialog = page.getByRole('dialog')
   const bar = page.getByRole('navigation', { name: 'Course plan' })
   const section = (id: string, title: string): PlanPart => ({
@@ -190,15 +194,38 @@ test('a student continues at the section that they left, and ticks it to go on',
     section('the-problem', 'The problem'),
     section('replication-and-acknowledgements', 'Replication'),
     { ...COMPARISON, ...named('Queue, pub-sub or log?') },
+    section('in-short', 'Summary'),
   ])
+  const ticked = dialog.getByRole('link').filter({ has: page.getByRole('img', { name: 'done' }) })
   await expect(dialog.getByRole('link', { name: 'Queue, pub-sub or log? Lesson 5 min', exact: true })).toBeVisible()
   await dialog.getByRole('link', { name: /^Replication/ }).click()
   await expect(page.getByRole('heading', { name: 'Replication and acknowledgements' })).toBeInViewport()
-  await bar.getByRole('link', { name: 'Part 2 of 3' }).click()
+  await bar.getByRole('link', { name: 'Part 2 of 4' }).click()
   await dialog.getByRole('link', { name: 'Continue' }).click()
   await bar.getByRole('checkbox', { name: 'Done' }).check()
-  await bar.getByRole('link', { name: 'Part 2 of 3' }).click()
-  await expect(dialog.getByRole('link', { name: 'Continue' })).toHaveAttribute('href', '#/lesson/choosing-messaging')
+  await bar.getByRole('link', { name: 'Part 2 of 4' }).click()
+  await expect(ticked).toHaveText([/^Replication/])
+  await expect(dialog.getByRole('link', { name: 'Continue' })).toHaveAttribute('href', /the-problem$/)
+
+  // The code on a section's slide opens it in a new tab.
+  const scanned = await context.newPage()
+  await scanned.goto('./#/lesson/partitioned-log/in-short')
+  await expect(scanned.getByRole('heading', { name: 'In short' })).toBeInViewport()
+  await scanned.getByRole('link', { name: 'Back to the plan' }).hover()
+  await scanned.getByRole('checkbox', { name: 'Done' }).check()
+  await scanned.close()
+  await expect(ticked).toHaveText([/^Replication/, /^Summary/])
+
+  await page.goto('./#/lesson/partitioned-log')
+  await page.getByRole('link', { name: 'All lessons' }).hover()
+  await expect(bar).toHaveCount(0)
+  const readStored = () => page.evaluate(() => JSON.parse(localStorage['faultline.progress']))
+  await expect.poll(readStored).toHaveProperty('done.lesson:partitioned-log')
+  await page.goBack()
+  await expect(ticked).toHaveText([/^The problem/, /^Replication/, /^Summary/])
+  await ticked.first().click()
+  await expect(bar).toContainText('Lesson read')
+  await expect(bar.getByRole('checkbox')).toHaveCount(0)
 })
 
 test('a file that names an unknown section is refused', async ({ page }) => {

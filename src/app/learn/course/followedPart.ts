@@ -1,7 +1,7 @@
 // Remembers, per tab, which part of which course plan the user opened last. A run's address cannot say this, because it
 // describes only the run and is rewritten on every edit.
 import { create } from 'zustand'
-import type { Plan } from '../../../runs/plans/plan.ts'
+import { isSection, type Plan } from '../../../runs/plans/plan.ts'
 import { createStoredValue } from '../../../session/persistence/storedValue.ts'
 import { versionedFormat } from '../../../session/persistence/versionedFormat.ts'
 import { useSession } from '../../../session/store.ts'
@@ -32,6 +32,12 @@ const storedPart = createStoredValue<FollowedPart>(
 export const useFollowedPart = create<FollowedPart>()(storedPart.read)
 
 useFollowedPart.subscribe((part) => storedPart.update(() => part))
+
+// A section that one of the user's plans assigns is a part of it in a new tab too, as when its slide's code is scanned.
+for (const { id, parts } of useMyPlans.getState().plans) {
+  const index = parts.findIndex((part) => isSection(part) && openingLink(part, 'en') === globalThis.location?.hash)
+  if (index >= 0 && useFollowedPart.getState().planId === '') useFollowedPart.setState({ planId: id, index })
+}
 
 /** Finds a built-in plan or one kept in this browser. A chapter's plan is found once it has been downloaded. */
 export function findPlan(id: string | null | undefined): Plan | undefined {

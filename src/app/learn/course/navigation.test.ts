@@ -4,7 +4,7 @@ import { readLink } from '../../../runs/links/link.ts'
 import { partLink } from '../../../runs/plans/partLink.ts'
 import { isLinked, type PlanPart, untranslated } from '../../../runs/plans/plan.ts'
 import { useFollowedPart } from './followedPart.ts'
-import { findPlanPosition, findRunPosition } from './navigation.ts'
+import { findPlanPosition, findRunPosition, findVisitPosition } from './navigation.ts'
 import { addPlan } from './planStore.ts'
 
 const common = { pattern: 'saga', minutes: 5, title: untranslated('Sagas') }
@@ -45,4 +45,25 @@ test('recognises any part but a saved run without having followed it', async () 
 
 test('a run of another pattern is not part of the plan', async () => {
   expect(await indexOf('#/retry', 1)).toBeUndefined()
+})
+
+test.each([
+  ['the section that was followed', 'in-short', 1, 1],
+  ['the section that Back leads to', 'the-problem', 1, 0],
+  ['the section that was followed, when the reader goes on', 'jitter', 1, 1],
+  ['a section that its link opens', 'in-short', -1, 1],
+  ['no section, when its lesson is opened from elsewhere', null, -1, undefined],
+])('a lesson is recognised as %s', (_, section, followedIndex, index) => {
+  const parts = ['the-problem', 'in-short'].map(
+    (id): PlanPart => ({ ...common, kind: 'lesson', id: 'retry', section: id }),
+  )
+  useFollowedPart.setState({ planId: addPlan({ title: common.title, parts }).id, index: followedIndex })
+  expect(findVisitPosition({ id: 'retry', section })?.index).toBe(index)
+})
+
+test('a whole lesson stays the part when its reader comes to a section that is a part too', () => {
+  const lesson: PlanPart = { ...common, kind: 'lesson', id: 'retry' }
+  const { id } = addPlan({ title: common.title, parts: [{ ...lesson, section: 'in-short' }, lesson] })
+  useFollowedPart.setState({ planId: id, index: 1 })
+  expect(findVisitPosition({ id: 'retry', section: 'in-short' })?.index).toBe(1)
 })

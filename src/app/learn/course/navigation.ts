@@ -2,13 +2,12 @@
 
 import { findStory } from '../../../pattern-api/prediction.ts'
 import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
-import { findLessonId } from '../../../runs/links/lessonLink.ts'
+import { findLessonId, type LessonRef } from '../../../runs/links/lessonLink.ts'
 import type { StepRef } from '../../../runs/links/walkthroughLink.ts'
 import { firstStepOf } from '../../../runs/plans/firstStep.ts'
 import { lessonIdOf, taskOf, taskQuestion } from '../../../runs/plans/partLink.ts'
-import type { Plan, PlanPart } from '../../../runs/plans/plan.ts'
+import { isSection, type Plan, type PlanPart } from '../../../runs/plans/plan.ts'
 import { START_HASH, TEXTBOOKS_LINK } from '../../../session/navigation/router.ts'
-import type { LessonVisit } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -123,16 +122,23 @@ export function firstOpenStep(): number {
 export function currentPlanPosition(): PartInPlan | null {
   const { walkthrough, run, status, lesson } = useSession.getState()
   if (status === 'start') return findSlidePosition(location.hash)
-  if (status === 'lesson' && lesson)
-    return findPart(findPlan(useFollowedPart.getState().planId), (part) => isPartOfVisit(part, lesson))
+  if (status === 'lesson' && lesson) return findVisitPosition(lesson)
   if (!run) return null
   return walkthrough ? findPlanPosition(run.pattern, walkthrough) : findRunPosition(run)
 }
 
-/** The reader may go on to another section, so a lesson is recognised by its id alone. */
-function isPartOfVisit(part: PlanPart, { id, practice }: LessonVisit): boolean {
-  if (practice) return part.kind === 'practice' && part.pattern === id && part.id === practice.id
-  return part.kind === 'lesson' && lessonIdOf(part) === (findLessonId(id) ?? id)
+/** A reader who goes on to another section stays in the part that they followed, unless that section is a part too. */
+export function findVisitPosition({ id, section, practice }: LessonRef): PartInPlan | null {
+  const plan = findPlan(useFollowedPart.getState().planId)
+  if (practice)
+    return findPart(plan, (part) => part.kind === 'practice' && part.pattern === id && part.id === practice.id)
+  const isOfLesson = (part: PlanPart) => part.kind === 'lesson' && lessonIdOf(part) === (findLessonId(id) ?? id)
+  return (
+    findPart(
+      plan,
+      (part, isFollowed) => isOfLesson(part) && (isSection(part) ? part.section === section : isFollowed),
+    ) ?? findPart(plan, (part, isFollowed) => isOfLesson(part) && (isFollowed || !isSection(part)))
+  )
 }
 
 /** If several parts match, prefers the one that the user followed. */

@@ -8,6 +8,7 @@ import { lessonIdOf } from '../../../runs/plans/partLink.ts'
 import {
   DEFAULT_MINUTES,
   isLinked,
+  isSection,
   type LinkedPart,
   type Plan,
   type PlanPart,
@@ -17,10 +18,11 @@ import {
   challengeKey,
   exerciseKey,
   lessonKey,
-  listNewestFirst,
+  type Place,
   type Progress,
   type ProgressKey,
   practiceKey,
+  sectionKey,
   splitKey,
   storyKey,
 } from '../../../runs/progress/progress.ts'
@@ -44,7 +46,7 @@ export function partKey(part: LinkedPart): ProgressKey {
     case 'exercise':
       return exerciseKey(part.id)
     case 'lesson':
-      return lessonKey(lessonIdOf(part))
+      return part.section ? sectionKey(lessonIdOf(part), part.section) : lessonKey(lessonIdOf(part))
     case 'task':
       // Teachers may set different tasks on one situation.
       return `task:${part.pattern}/${part.id}${hasBuiltInWording(part) ? '' : `/${digest(part.instructions.en)}`}`
@@ -53,25 +55,32 @@ export function partKey(part: LinkedPart): ProgressKey {
   }
 }
 
+/** Returns the keys of which any one finishes the part. A finished lesson counts for all its sections. */
+export function finishingKeys(part: LinkedPart): readonly ProgressKey[] {
+  return isSection(part) ? [partKey(part), lessonKey(lessonIdOf(part))] : [partKey(part)]
+}
+
 export function isPartDone(part: LinkedPart, { done }: Progress): boolean {
-  return partKey(part) in done
+  return finishingKeys(part).some((key) => key in done)
+}
+
+/** Returns where the learner left a part that is not done. They may have left a section while reading its whole lesson. */
+function placeIn(part: LinkedPart, progress: Progress): Place | undefined {
+  if (isPartDone(part, progress)) return undefined
+  const places = finishingKeys(part).flatMap((key) => progress.places[key] ?? [])
+  return places.find((place) => !isSection(part) || place.part === part.section)
 }
 
 export function hasStarted(parts: readonly PlanPart[], progress: Progress): boolean {
-  return parts.filter(isLinked).some((part) => isPartDone(part, progress) || partKey(part) in progress.places)
+  return parts.filter(isLinked).some((part) => isPartDone(part, progress) || placeIn(part, progress))
 }
 
 /** Returns the index of the part that the learner left most recently, else of the first one not done, else -1. Slides do not count. */
 export function indexToContinue(parts: readonly PlanPart[], progress: Progress): number {
-  const keys = parts.map((part) => (isLinked(part) ? partKey(part) : null))
-  const left = listNewestFirst(progress.places).find(([key]) => keys.includes(key))
-  if (!left) return keys.findIndex((key) => key !== null && !(key in progress.done))
-  const [key, place] = left
-  // The sections of a lesson share its key.
-  const section = parts.findIndex(
-    (part) => part.kind === 'lesson' && partKey(part) === key && part.section === place.part,
-  )
-  return section === -1 ? keys.indexOf(key) : section
+  const leftAt = parts.map((part) => (isLinked(part) ? placeIn(part, progress)?.at : undefined) ?? -1)
+  const latest = Math.max(-1, ...leftAt)
+  if (latest >= 0) return leftAt.indexOf(latest)
+  return parts.findIndex((part) => isLinked(part) && !isPartDone(part, progress))
 }
 
 /** Like `openingLink`, but a story or a whole lesson opens where the learner stopped. */

@@ -9,6 +9,7 @@ import type { LessonVisit } from '../../../session/state.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
+import { findVisitPosition } from '../course/navigation.ts'
 import { LessonFigure } from '../figure/LessonFigure.tsx'
 import { EnglishTitle } from '../glossary/EnglishTitle.tsx'
 import { useTermFinder } from '../glossary/useTermFinder.ts'
@@ -46,7 +47,9 @@ export function Lesson({ card, visit, onOpenLab }: Props) {
   const patternId = patternOfLesson(id)
   const { value: lesson, retry } = useLesson(`${id} ${language}`)
   const current = useReadingPlace(id, visit, lesson)
-  const textEnd = useLessonProgress(id, current)
+  const { plan, part } = findVisitPosition(visit) ?? {}
+  const assigned = part?.kind === 'lesson' ? part.section : undefined
+  const textEnd = useLessonProgress(id, current, { section: assigned, plan: plan?.id })
   const endSections = [
     ...(patternId ? [{ id: SOURCE_SECTION, title: texts.source }] : []),
     { id: NEXT_SECTION, title: texts.next },

@@ -46,3 +46,15 @@ test('Continue passes over a plan’s slides, and a lesson that was read elsewhe
     position: { index: 3 },
   })
 })
+
+test('Continue returns to a plan’s section as a part of that plan, until its lesson is finished', () => {
+  const part = { kind: 'lesson', id: 'retry', section: 'in-short', title: { en: 'A', fr: 'A' }, minutes: 5 } as const
+  const context = { catalogue, myPlans: [{ id: 'my-1', title: part.title, parts: [part] }], lang: 'en' } as const
+  const progress = { ...NO_PROGRESS, places: { 'lesson:retry/in-short': { at: 2, part: 'in-short', plan: 'my-1' } } }
+  expect(findNextLink({ ...context, progress })).toMatchObject({
+    href: '#/lesson/retry/in-short',
+    position: { index: 0 },
+  })
+  const done = { 'lesson:retry': { at: 1 } }
+  expect(findNextLink({ ...context, progress: { ...progress, done } })?.href).toContain('#/retry?story=')
+})

@@ -13,6 +13,7 @@ import {
 import type { Language, LocalizedText } from '../../../text/localizedText.ts'
 import type { PlanPosition } from '../../learn/course/navigation.ts'
 import {
+  finishingKeys,
   indexToContinue,
   isPartDone,
   partKey,
@@ -71,7 +72,7 @@ export function findNextLink(context: Context): NextLink | null {
     ...(followedPlan ? [followedPlan] : []),
     ...builtInPlans.filter((plan) => !isStory || isTakenInOrder(plan, lastDone, progress)),
   ]
-    .filter(({ parts }) => parts.filter(isLinked).some((part) => partKey(part) === lastDone))
+    .filter(({ parts }) => parts.filter(isLinked).some((part) => finishingKeys(part).includes(lastDone)))
     .flatMap(linkInto)
   if (inPlan) return inPlan
   const story = suggestNextStory(lastDone, progress, catalogue, lastPattern ? partsOf(lastPattern) : [])
@@ -84,10 +85,17 @@ function isTakenInOrder({ parts }: BuiltInPlan, key: ProgressKey, progress: Prog
   return index > 0 && parts.slice(0, index).every((part) => isPartDone(part, progress))
 }
 
-/** Returns null for a place in a pattern that this version does not have. */
+/** Returns null for a place in a pattern that this version does not have, or in a section that is no longer to be read. */
 function linkToPlace(key: ProgressKey, place: Place, { progress, catalogue, myPlans, lang }: Context): NextLink | null {
   const { kind, ids } = splitKey(key)
   const [pattern, story] = ids
+  if (kind === 'lesson' && ids.length > 1) {
+    const plan = myPlans.find(({ id }) => id === place.plan)
+    const index = plan?.parts.findIndex((part) => isLinked(part) && partKey(part) === key) ?? -1
+    const part = plan?.parts[index]
+    if (!plan || !part || !isLinked(part) || isPartDone(part, progress)) return null
+    return { href: resumeLink(part, progress, lang), title: part.title, position: { plan, index } }
+  }
   const card = listLessons(catalogue).find(({ id }) => id === pattern)
   if (!card) return null
   if (kind === 'lesson') return { href: lessonLink(card.id, place.part), title: card.title }

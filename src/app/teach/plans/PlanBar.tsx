@@ -2,15 +2,15 @@
 
 import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import { isLinked, type LinkedPart } from '../../../runs/plans/plan.ts'
-import type { ProgressKey } from '../../../runs/progress/progress.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { planLink, useFollowedPosition } from '../../learn/course/navigation.ts'
 import { PartAnchor } from '../../learn/course/PartAnchor.tsx'
-import { partKey } from '../../learn/course/planProgress.ts'
+import { finishingKeys, partKey } from '../../learn/course/planProgress.ts'
 import { isBuiltIn } from '../../learn/course/plans.ts'
-import { useIsDone } from '../../learn/progress/progressStore.ts'
+import { useProgress } from '../../learn/progress/progressStore.ts'
 import { markDone, markNotDone } from '../../learn/progress/record.ts'
+import { Tick } from '../../learn/progress/Tick.tsx'
 import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -22,13 +22,21 @@ import css from './PlanBar.module.css'
 const ClickerKeys = lazyComponent(async () => (await import('../projector/ClickerKeys.tsx')).ClickerKeys)
 
 const barTexts = {
-  en: { label: 'Course plan', previous: 'Previous part', next: 'Next part', notes: 'Notes', done: 'Done' },
+  en: {
+    label: 'Course plan',
+    previous: 'Previous part',
+    next: 'Next part',
+    notes: 'Notes',
+    done: 'Done',
+    lessonDone: 'Lesson read',
+  },
   fr: {
     label: 'Plan de cours',
     previous: 'Partie précédente',
     next: 'Partie suivante',
     notes: 'Notes',
     done: 'Terminé',
+    lessonDone: 'Leçon lue',
   },
 }
 
@@ -51,7 +59,7 @@ export function PlanBar({ run }: { readonly run?: Run }) {
       <span className={css.title}>
         {text(part.kind === 'task' || part.kind === 'checkedTask' ? plan.title : part.title)}
       </span>
-      {isLinked(part) && isTickedByHand(part) && <DoneCheckbox progressKey={partKey(part)} />}
+      {isLinked(part) && isTickedByHand(part) && <DoneCheckbox part={part} />}
       <button type="button" className={`${controls.icon} ${css.projector}`} {...projectorLabel} onClick={openProjector}>
         <Icon name="enlarge" size={18} />
       </button>
@@ -86,15 +94,25 @@ function isTickedByHand(part: LinkedPart): boolean {
   return part.kind === 'task' || part.kind === 'run' || (part.kind === 'exercise' && part.id === BLANK_PAGE.id)
 }
 
-function DoneCheckbox({ progressKey }: { readonly progressKey: ProgressKey }) {
+/** A section of a finished lesson gets a plain tick, because clearing a box could not undo that. */
+function DoneCheckbox({ part }: { readonly part: LinkedPart }) {
   const texts = useTexts(barTexts)
-  const isDone = useIsDone(progressKey)
+  const done = useProgress(({ progress }) => progress.done)
+  const ownKey = partKey(part)
+  const isDone = ownKey in done
+  if (finishingKeys(part).some((key) => key !== ownKey && key in done))
+    return (
+      <span className={css.lessonDone}>
+        <Tick />
+        <span>{texts.lessonDone}</span>
+      </span>
+    )
   return (
     <Checkbox
       className={css.done}
       label={texts.done}
       isChecked={isDone}
-      onChange={() => (isDone ? markNotDone : markDone)(progressKey)}
+      onChange={() => (isDone ? markNotDone : markDone)(ownKey)}
     />
   )
 }

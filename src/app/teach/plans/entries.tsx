@@ -12,9 +12,9 @@ import { formatMinutes } from '../../learn/course/formatMinutes.ts'
 import { type PlanPosition, slideLink } from '../../learn/course/navigation.ts'
 import { PartAnchor } from '../../learn/course/PartAnchor.tsx'
 import { PART_KIND_NAMES } from '../../learn/course/partKinds.ts'
-import { partKey } from '../../learn/course/planProgress.ts'
+import { isPartDone } from '../../learn/course/planProgress.ts'
 import { useMissedQuestions } from '../../learn/progress/missedQuestions.ts'
-import { useIsDone } from '../../learn/progress/progressStore.ts'
+import { useProgress } from '../../learn/progress/progressStore.ts'
 import { Tick } from '../../learn/progress/Tick.tsx'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -31,7 +31,7 @@ export function PartEntry({ plan, index, part }: PlanPosition & { readonly part:
   const card = subjectOfPart(part, useCatalogue())
   const difficulty = part.kind === 'exercise' && exerciseCards.find(({ id }) => id === part.id)?.difficulty
   const isTitledAfterLesson = part.kind === 'lesson' && text(part.title).startsWith(text(card.title))
-  const isDone = useIsDone(partKey(part))
+  const isDone = useProgress(({ progress }) => isPartDone(part, progress))
   const hasMisses = useMissedQuestions(part.kind === 'story' ? part.pattern : '').some(
     ({ story }) => part.kind === 'story' && story === part.id,
   )

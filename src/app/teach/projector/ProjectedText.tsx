@@ -1,4 +1,4 @@
-// The slide of a part that has no run: the teacher's own points, or a lesson's summary and its link.
+// The slide of a part that has no run: the teacher's own points, or the opening of a lesson or a section, and its link.
 import { useEffect } from 'react'
 import { partLink } from '../../../runs/plans/partLink.ts'
 import type { PartInPlan } from '../../learn/course/navigation.ts'

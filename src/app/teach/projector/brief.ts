@@ -11,6 +11,7 @@ import { situationOf } from '../../../runs/scripts/situationOf.ts'
 import { DESIGN_ID } from '../../../runs/subjects/designOfRun.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { stripBackticks, stripMarkup } from '../../../text/markup.ts'
+import { firstParagraphOf } from '../../learn/lesson/firstParagraph.ts'
 import { listLessons } from '../../learn/lesson/lessonList.ts'
 
 export interface Brief {
@@ -37,14 +38,14 @@ export function asksForWork(part: PlanPart, brief: Brief | null): boolean {
 }
 
 /** A story has no paragraphs, and nor has a saved run without a note. Those of a slide are its points. */
-export async function loadBrief(part: PlanPart, lang: Language): Promise<Brief> {
+export async function loadBrief(part: PlanPart, lang: Language, loadLesson = downloadLesson): Promise<Brief> {
   switch (part.kind) {
     case 'story':
       return { paragraphs: [] }
     case 'slide':
       return { paragraphs: listPoints(part.points?.[lang]) }
     case 'lesson':
-      return { paragraphs: await loadLessonSummary(part, lang) }
+      return { paragraphs: await loadLessonBrief(part, lang, loadLesson) }
     case 'task':
       return { paragraphs: part.instructions[lang].split(/\n+/) }
     case 'checkedTask':
@@ -61,7 +62,19 @@ export async function loadBrief(part: PlanPart, lang: Language): Promise<Brief> 
   }
 }
 
-async function loadLessonSummary(part: LessonPart, lang: Language): Promise<readonly string[]> {
+/** Returns a lesson's HTML. It needs the bundler, so the video recorder has its own. */
+async function downloadLesson(id: string, lang: Language): Promise<string> {
+  const { lessonLoader } = await import('../../learn/lesson/lessonLoader.ts')
+  return (await lessonLoader(id, lang)?.()) ?? ''
+}
+
+/** Returns a lesson's summary, or a section's first paragraph. */
+async function loadLessonBrief(
+  part: LessonPart,
+  lang: Language,
+  loadLesson: typeof downloadLesson,
+): Promise<readonly string[]> {
+  if (part.section) return listPoints(firstParagraphOf(await loadLesson(lessonIdOf(part), lang), part.section))
   const { catalogue } = await import('../../../patterns/catalogue.ts')
   const card = listLessons(catalogue).find(({ id }) => id === lessonIdOf(part))
   return card ? [card.summary[lang]] : []

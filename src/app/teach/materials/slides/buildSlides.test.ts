@@ -81,26 +81,34 @@ test('a plan has a cover, and a slide for each task, challenge, exercise and sav
   ])
 })
 
-test('a plan’s slides have the teacher’s points, a lesson’s summary and a situation’s explanation', async () => {
+test('a plan’s slides have the teacher’s points, a lesson’s or a section’s opening, and a situation’s explanation', async () => {
   const { card, situations } = await requirePattern('retry')
   const [situation] = situations
   const plan = planOf(
     { ...common, kind: 'slide', points: { en: '**One**\n \nTwo', fr: 'Un' }, notes: common.title },
     { ...common, kind: 'lesson', id: 'retry', section: 'the-problem' },
     { ...common, kind: 'run', pattern: 'retry', link: `#/retry?situation=${situation?.id}` },
+    { ...common, kind: 'lesson', id: 'retry' },
+    { ...common, kind: 'lesson', id: 'retry', section: 'check-yourself' },
   )
 
   const [, ...slides] = await buildSlides(plan, environment, UNATTENDED)
 
   expect(slides[0]).toEqual({
     kind: 'points',
-    context: ['Part 1 of 3'],
+    context: ['Part 1 of 5'],
     heading: 'A title',
     points: ['**One**', 'Two'],
   })
   expect(slides.slice(1)).toMatchObject([
-    { link: `${BASE_URL}#/lesson/retry/the-problem`, paragraphs: [card.summary.en], stills: [] },
+    {
+      link: `${BASE_URL}#/lesson/retry/the-problem`,
+      paragraphs: [expect.stringMatching(/^You send a request and nothing comes back\./)],
+      stills: [],
+    },
     { explanation: situation?.summary.en, stills: [{}] },
+    { paragraphs: [card.summary.en] },
+    { paragraphs: [] },
   ])
 })
 
