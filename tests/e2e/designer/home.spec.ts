@@ -115,6 +115,7 @@ test('a copy from an import or from one’s own link never replaces its original
   const other = await context.newPage()
   await other.goto(page.url())
   await rename(other, 'From the link')
+  await expect(other.getByText(savedTexts.en.savedAsCopy)).toBeVisible()
   await other.close()
 
   await goHome(page)
@@ -135,7 +136,11 @@ test('a copy from an import or from one’s own link never replaces its original
   await expect(savedCards(page)).toHaveText([/Prod 3/, /From the file/, /From the link/])
 })
 
-test('an import is saved, and two tabs that edit it keep both versions', async ({ page, context }) => {
+test('an import is saved, and two tabs that edit it keep both versions, which their dates tell apart', async ({
+  page,
+  context,
+}) => {
+  await page.clock.setFixedTime('2027-03-01T10:00:05')
   await page.goto('./#/design')
   await importProd(page)
 
@@ -145,9 +150,13 @@ test('an import is saved, and two tabs that edit it keep both versions', async (
   await add(other, 'Cache')
   await goHome(other)
   await expect(savedCards(other)).toHaveCount(1)
+  await page.clock.setFixedTime('2027-03-01T10:00:40')
   await add(page, 'Gateway')
   await expect(page.getByText(savedTexts.en.changedElsewhere)).toBeVisible()
-  await expect(savedCards(other)).toHaveCount(2)
+  const newest = /Prod Mar 1, 2027, 10:00:40\sAM$/
+  await expect(savedCards(other)).toHaveText([newest, /Prod Mar 1, 2027, 10:00:05\sAM$/])
+  await other.getByRole('button', { name: /^Delete “Prod, .*10:00:05/ }).click()
+  await expect(savedCards(other)).toHaveText([newest])
 })
 
 test('full storage is reported, and an attempt still reopens in its challenge @exhaustive', async ({ page }) => {

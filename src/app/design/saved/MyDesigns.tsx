@@ -4,11 +4,11 @@ import { useEffect, useRef, useState } from 'react'
 import { designChallengeCards } from '../../../designer/challenges/cards.ts'
 import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
+import { formatDate } from '../../ui/i18n/formatDate.ts'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { CardSection, DesignCard } from '../cards/DesignCard.tsx'
 import { copyName } from './copyName.ts'
 import { addDesign, deleteDesign, restoreDesign, useMyDesigns } from './designStore.ts'
-import { distinctNames } from './distinctNames.ts'
 import css from './MyDesigns.module.css'
 import type { SavedDesign } from './savedDesign.ts'
 import { savedTexts } from './texts.ts'
@@ -22,15 +22,16 @@ export function MyDesigns({ onOpen }: { onOpen(saved: SavedDesign): void }) {
   const [lastDeleted] = deleted
   if (designs.length === 0 && !lastDeleted && !hasUnreadable) return null
 
-  const ownName = ({ design, challenge }: SavedDesign) =>
+  const nameOf = ({ design, challenge }: SavedDesign) =>
     design.name ?? designChallengeCards.find(({ id }) => id === challenge)?.title[language] ?? texts.untitled
-  // The deleted designs count, so that no card takes the name of one that has just gone.
-  const names = distinctNames([...designs, ...deleted].map((saved) => ({ id: saved.id, name: ownName(saved) })))
-  const nameOf = ({ id }: SavedDesign) => names.get(id) as string
+  // The deleted designs count, so that it is clear which one has just gone.
+  const hasNamesake = (saved: SavedDesign) =>
+    [...designs, ...deleted].some((other) => other.id !== saved.id && nameOf(other) === nameOf(saved))
+  const dateOf = (saved: SavedDesign) => formatDate(saved.savedAt, language, { hasSeconds: hasNamesake(saved) })
+  const labelOf = (saved: SavedDesign) => (hasNamesake(saved) ? `${nameOf(saved)}, ${dateOf(saved)}` : nameOf(saved))
   function describe(saved: SavedDesign): string {
     if (unsaved.includes(saved)) return texts.notSaved
-    const date = new Date(saved.savedAt).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' })
-    return saved.challenge === undefined ? date : `${texts.challenge} · ${date}`
+    return saved.challenge === undefined ? dateOf(saved) : `${texts.challenge} · ${dateOf(saved)}`
   }
   function duplicate(saved: SavedDesign): void {
     addDesign({ ...saved, design: { ...saved.design, name: copyName(nameOf(saved), designs.map(nameOf)) } })
@@ -45,7 +46,7 @@ export function MyDesigns({ onOpen }: { onOpen(saved: SavedDesign): void }) {
   }
 
   const undo = lastDeleted && (
-    <UndoDeletion key={lastDeleted.id} name={nameOf(lastDeleted)} onUndo={() => restore(lastDeleted)} />
+    <UndoDeletion key={lastDeleted.id} name={labelOf(lastDeleted)} onUndo={() => restore(lastDeleted)} />
   )
   return (
     <div ref={container} className={css.myDesigns} tabIndex={-1}>
@@ -58,8 +59,13 @@ export function MyDesigns({ onOpen }: { onOpen(saved: SavedDesign): void }) {
             subtitle={describe(saved)}
             onClick={() => onOpen(saved)}
           >
-            <IconButton icon="copy" size={18} title={texts.duplicate(nameOf(saved))} onClick={() => duplicate(saved)} />
-            <IconButton icon="trash" size={18} title={texts.delete(nameOf(saved))} onClick={() => remove(saved)} />
+            <IconButton
+              icon="copy"
+              size={18}
+              title={texts.duplicate(labelOf(saved))}
+              onClick={() => duplicate(saved)}
+            />
+            <IconButton icon="trash" size={18} title={texts.delete(labelOf(saved))} onClick={() => remove(saved)} />
           </DesignCard>
         ))}
       </CardSection>

@@ -88,14 +88,25 @@ describe('with “Prod” in My designs', () => {
     expect(showNotice).not.toHaveBeenCalled()
   })
 
-  test('a copy becomes one more design, even if undo makes the two equal again', () => {
+  test('a copy becomes one more design, even if undo makes the two equal again, and the user is told once', () => {
     open(runOf('Prod'))
     change('Test')
     change('Prod', 'undone')
     change('Test', 'redone')
     expect(stored()).toEqual(['Prod', 'Test'])
     expect(JSON.parse(storage.entries[`faultline.design.${prodId}`] ?? '').design.name).toBe('Prod')
+    expect(showNotice.mock.calls).toMatchObject([[{ en: savedTexts.en.savedAsCopy }]])
+  })
+
+  test('the link of an earlier version gives a copy too, but the first edit of another design does not', () => {
+    open(runOf('Other'))
+    change('Other 2')
     expect(showNotice).not.toHaveBeenCalled()
+    const earlier = { faultlineDesign: 1, name: 'Prod', components: [] }
+    open({ ...runOf('Prod'), design: earlier })
+    change('Prod')
+    expect(stored()).toEqual(['Other 2', 'Prod', 'Prod'])
+    expect(showNotice.mock.calls).toMatchObject([[{ en: savedTexts.en.savedAsCopy }]])
   })
 
   test('an equal import adds nothing until it is edited', () => {

@@ -37,16 +37,26 @@ function saveIfChanged(continuedId: string | undefined, before: DesignWork | nul
   if (!work || !before || isSameWork(work, before)) return
   const wasRefused = isRefused(continuedId)
   const { id } = saveEdit(continuedId, before, work)
-  const hasForked = id !== continuedId && useMyDesigns.getState().designs.some((other) => other.id === continuedId)
-  if (id !== continuedId) useSession.setState({ savedDesignId: id })
+  const isNew = id !== continuedId
+  const others = useMyDesigns.getState().designs.filter((other) => other.id !== id)
+  if (isNew) useSession.setState({ savedDesignId: id })
   if (isRefused(id) && !wasRefused) report('storageRefused')
-  else if (hasForked) report('changedElsewhere')
+  else if (isNew && others.some((other) => other.id === continuedId)) report('changedElsewhere')
+  else if (isNew && others.some((other) => isVersionOf(other, before))) report('savedAsCopy')
+}
+
+/** True if the user could take the open design for the saved one. */
+function isVersionOf(saved: DesignWork, open: DesignWork): boolean {
+  const isNamed = open.design.name !== undefined || open.challenge !== undefined
+  return isNamed
+    ? saved.design.name === open.design.name && saved.challenge === open.challenge
+    : isSameWork(saved, open)
 }
 
 function isRefused(id: string | undefined): boolean {
   return useMyDesigns.getState().unsaved.some((saved) => saved.id === id)
 }
 
-function report(problem: 'storageRefused' | 'changedElsewhere'): void {
-  useSession.getState().showNotice(toLocalizedText(({ language }) => savedTexts[language][problem]))
+function report(news: 'storageRefused' | 'changedElsewhere' | 'savedAsCopy'): void {
+  useSession.getState().showNotice(toLocalizedText(({ language }) => savedTexts[language][news]))
 }

@@ -3,7 +3,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { createFakeStorage } from '../../../session/testing/fakeStorage.ts'
 import { copyName } from './copyName.ts'
-import { distinctNames } from './distinctNames.ts'
 import type { SavedDesign } from './savedDesign.ts'
 
 let storage = createFakeStorage()
@@ -129,9 +128,4 @@ test('damaged and newer entries are reported and left alone', async () => {
 test('a copy gets a free name that is not too long', () => {
   expect(copyName('Shop (2)', ['Shop', 'Shop (2)'])).toBe('Shop (3)')
   expect(copyName('x'.repeat(60), [])).toBe(`${'x'.repeat(56)} (2)`)
-})
-
-test('designs with the same name are numbered from the oldest', () => {
-  const designs = Object.entries({ b: 'Shop', c: 'Shop (2)', a: 'Shop' }).map(([id, name]) => ({ id, name }))
-  expect(Object.fromEntries(distinctNames(designs))).toEqual({ a: 'Shop', b: 'Shop (3)', c: 'Shop (2)' })
 })

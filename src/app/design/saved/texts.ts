@@ -12,6 +12,8 @@ const en = {
     'This design could not be saved, because the browser’s storage is full or unavailable. Use Share to keep it as a link or a file.',
   changedElsewhere:
     'Another version of this design has been saved, perhaps in another tab. Both are kept in My designs.',
+  savedAsCopy:
+    'Your edit was saved as a copy. The design that you saved before is unchanged, and both are in My designs.',
 }
 
 const fr: typeof en = {
@@ -29,6 +31,8 @@ const fr: typeof en = {
     'Impossible d’enregistrer cette architecture\u202f: le stockage du navigateur est plein ou indisponible. Utilisez Partager pour la conserver sous forme de lien ou de fichier.',
   changedElsewhere:
     'Une autre version de cette architecture a été enregistrée, peut-être dans un autre onglet. Les deux sont conservées dans Mes architectures.',
+  savedAsCopy:
+    'Votre modification a été enregistrée dans une copie. L’architecture précédente reste inchangée, et les deux figurent dans Mes architectures.',
 }
 
 export const savedTexts = { en, fr }
