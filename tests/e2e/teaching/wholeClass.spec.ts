@@ -44,6 +44,13 @@ async function project(page: Page): Promise<void> {
   await page.getByRole('navigation', { name: labOf(page).labels.projector.controls }).waitFor()
 }
 
+/** A lesson counts once its end has been drawn, and a click could come sooner than that. */
+async function readToEnd(page: Page, lessonId: string): Promise<void> {
+  await page.getByRole('link', { name: 'All lessons' }).hover()
+  const readStored = () => page.evaluate(() => JSON.parse(localStorage['faultline.progress']))
+  await expect.poll(readStored).toHaveProperty(`done.lesson:${lessonId}`)
+}
+
 test('the editor adds a slide with one button, and the part that a link opens', async ({ page }) => {
   const dialog = page.getByRole('dialog')
   const part = (position: number) => dialog.getByRole('group', { name: `Part ${position} of` })
@@ -123,6 +130,7 @@ test('the clicker goes through a whole class in both directions, and the speaker
 
   const retention = (await loadPattern('partitioned-log'))?.situations.find(({ id }) => id === 'retention')
   await pressAndExpect('PageDown', page.getByText(retention?.summary.en ?? '?'))
+  await pressAndExpect('PageDown', page.getByText('The run ends with the system degraded.'))
   await pressAndExpect('PageDown', page.getByText('End of the course plan'))
   await page.keyboard.press('Escape')
   await button(page.getByRole('listitem').filter({ hasText: 'Homework' }), 'Project from this slide').click()
@@ -152,6 +160,7 @@ test('a student reads the slides in the plan, and continues with the other parts
   for (const name of [walkthrough.next, walkthrough.showAnswer, walkthrough.next]) await button(page, name).click()
 
   await page.getByRole('link', { name: 'Queue or log' }).click()
+  await readToEnd(page, 'choosing-messaging')
   await page.getByRole('link', { name: 'Next part Retries, in short' }).click()
   await expect(page.getByRole('heading', { name: 'In short' })).toBeInViewport()
   await page.getByRole('checkbox', { name: 'Done' }).check()
@@ -163,6 +172,26 @@ test('a student reads the slides in the plan, and continues with the other parts
   await expect(dialog.getByText('Read chapter 4')).toBeInViewport()
   await page.keyboard.press('Escape')
   await expect(page.getByRole('button', { name: /^Week 3/ })).toContainText(/3 of 4/)
+})
+
+test('a press while a situation plays jumps to its conclusion, and a phone shows its explanation', async ({ page }) => {
+  const situation = (await loadPattern('two-phase-commit'))?.situations.find(({ point }) => point)
+  const link = `#/two-phase-commit?situation=${situation?.id}`
+  await openPlan(page, [{ kind: 'run', pattern: 'two-phase-commit', link, ...named('In doubt') }, slide('Next', 'A')])
+  await project(page)
+  for (const _ of ['the situation', 'its conclusion']) await page.keyboard.press('PageDown')
+  await expect(page.getByText(situation?.point?.says.en ?? '?')).toBeVisible()
+  await page.keyboard.press('PageDown')
+  await expect(heading(page, 'Next')).toBeVisible()
+
+  await page.keyboard.press('Escape')
+  await page.getByRole('link', { name: /^In doubt/ }).click()
+  const explanation = page.getByText(situation?.summary.en ?? '?')
+  await expect(labOf(page).panel.getByText(situation?.summary.en ?? '?')).toBeVisible()
+  await expect(explanation).toHaveCount(1)
+  await page.setViewportSize({ width: 390, height: 844 })
+  await expect(labOf(page).panel).toHaveCount(0)
+  await expect(explanation).toBeInViewport({ ratio: 1 })
 })
 
 test('Shift P returns to a slide, after Escape and after a reload', async ({ page }) => {
@@ -217,10 +246,8 @@ test('each section is ticked by itself, and only reading the whole lesson ticks 
   await expect(ticked).toHaveText([/^Replication/, /^Summary/])
 
   await page.goto('./#/lesson/partitioned-log')
-  await page.getByRole('link', { name: 'All lessons' }).hover()
+  await readToEnd(page, 'partitioned-log')
   await expect(bar).toHaveCount(0)
-  const readStored = () => page.evaluate(() => JSON.parse(localStorage['faultline.progress']))
-  await expect.poll(readStored).toHaveProperty('done.lesson:partitioned-log')
   await page.goBack()
   await expect(ticked).toHaveText([/^The problem/, /^Replication/, /^Summary/])
   await ticked.first().click()

@@ -2,7 +2,9 @@
 
 import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import { isLinked, type LinkedPart } from '../../../runs/plans/plan.ts'
+import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
+import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { planLink, useFollowedPosition } from '../../learn/course/navigation.ts'
 import { PartAnchor } from '../../learn/course/PartAnchor.tsx'
@@ -11,11 +13,13 @@ import { isBuiltIn } from '../../learn/course/plans.ts'
 import { useProgress } from '../../learn/progress/progressStore.ts'
 import { markDone, markNotDone } from '../../learn/progress/record.ts'
 import { Tick } from '../../learn/progress/Tick.tsx'
+import { useCompact, useSideways } from '../../ui/browser/useMedia.ts'
 import { Checkbox } from '../../ui/components/Checkbox.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
+import { useUiStore } from '../../ui/state/uiStore.ts'
 import { openProjector } from '../projector/projectorMode.ts'
 import css from './PlanBar.module.css'
 
@@ -26,6 +30,7 @@ const barTexts = {
     label: 'Course plan',
     previous: 'Previous part',
     next: 'Next part',
+    explanation: 'Explanation',
     notes: 'Notes',
     done: 'Done',
     lessonDone: 'Lesson read',
@@ -34,6 +39,7 @@ const barTexts = {
     label: 'Plan de cours',
     previous: 'Partie précédente',
     next: 'Partie suivante',
+    explanation: 'Explication',
     notes: 'Notes',
     done: 'Terminé',
     lessonDone: 'Leçon lue',
@@ -75,6 +81,7 @@ export function PlanBar({ run }: { readonly run?: Run }) {
       <PartAnchor className={controls.icon} plan={plan} index={index + 1} aria-label={texts.next} title={texts.next}>
         <Icon name="chevronRight" size={18} />
       </PartAnchor>
+      {part.kind === 'run' && <SituationExplanation key={`explanation ${index}`} />}
       {/* A built-in plan's notes are for the teacher. */}
       {part.notes && !isBuiltIn(plan) && (
         <details key={index} className={css.notes}>
@@ -85,6 +92,23 @@ export function PlanBar({ run }: { readonly run?: Run }) {
       {/* The lab replaces the projector while a program waits for approval, and the remote must be able to skip it. */}
       {isProjected && <ClickerKeys />}
     </nav>
+  )
+}
+
+/** Stands in for the side panel, which otherwise has it. It outlasts an edit, so that a fault does not move the drawing. */
+function SituationExplanation() {
+  const text = useText()
+  const texts = useTexts(barTexts)
+  const summary = useSession(({ origin }) => origin?.situation.summary)
+  const isCompact = useCompact()
+  const isSideways = useSideways()
+  const isPanelOpen = useUiStore(({ leftOpen }) => leftOpen)
+  if (!summary || (isPanelOpen && !isCompact)) return null
+  return (
+    <details className={css.notes} open={!isSideways}>
+      <summary>{texts.explanation}</summary>
+      <span>{keepUnitsWithNumbers(text(summary))}</span>
+    </details>
   )
 }
 

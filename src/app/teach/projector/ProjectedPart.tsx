@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect } from 'react'
 import type { AttemptReview } from '../../../runs/judging/reviewAttempt.ts'
 import { isLinked } from '../../../runs/plans/plan.ts'
+import { usePlayback } from '../../../session/playback/playback.ts'
 import { useProjectedChart } from '../../display/statechart/projectedChart.ts'
 import type { PartInPlan } from '../../learn/course/navigation.ts'
 import { useText } from '../../ui/i18n/messages.ts'
@@ -44,6 +45,7 @@ export function ProjectedPart({
   const isLast = index === plan.parts.length - 1
   const isWork = asksForWork(part, brief)
   const hasChart = useProjectedChart((chart) => chart !== null)
+  const canSkip = usePlayback(({ playing }) => playing && part.kind === 'run')
   const link = isLinked(part) && <ProjectedLink hash={shortPartLink(part)} />
   useEffect(reconnectSpeaker, [])
   return (
@@ -65,7 +67,7 @@ export function ProjectedPart({
       marks={marks}
       hasOwnNotices={hasOwnNotices}
       hasSlides
-      isLast={isLast}
+      isLast={isLast && !canSkip}
     >
       {children}
     </ProjectorFrame>

@@ -1,5 +1,6 @@
-// What a presentation remote does in projector mode: it moves through a story, and then through the course plan. From a
-// “what if?”, it returns to the story. While a statechart is open, it steps through its transitions instead.
+// What a presentation remote does in projector mode: it moves through a story or to a saved run's outcome, and then
+// through the course plan. From a “what if?”, it returns to the story.
+// While a statechart is open, it steps through its transitions instead.
 
 import { findChallenge } from '../../../pattern-api/challenge.ts'
 import { loadPattern } from '../../../patterns/loadPattern.ts'
@@ -30,6 +31,7 @@ import {
 } from '../../learn/walkthrough/walkthroughStore.ts'
 import { endWhatIf, isWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { screenHas } from '../../ui/state/screenMode.ts'
+import { skipToOutcome } from './skipToOutcome.ts'
 
 /** A plan's cover is at index -1. */
 export function slidePosition(): PlanPosition | null {
@@ -77,7 +79,7 @@ for (const store of [useSession, useWalkthroughStore])
 function moveForward(): void {
   if (isWhatIf()) endWhatIf()
   else if (useSession.getState().walkthrough && useWalkthroughStore.getState().phase !== 'ended') goForward()
-  else void leavePart(1)
+  else if (currentPlanPosition()?.part.kind !== 'run' || !skipToOutcome()) void leavePart(1)
 }
 
 function moveBack(): void {
