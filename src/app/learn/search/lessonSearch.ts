@@ -1,6 +1,7 @@
 // Full-text search over the lessons. A paragraph matches if it contains every word of the query, up to plural endings.
 import type { Language } from '../../../text/localizedText.ts'
 import { stem, tokenize, tokenizeQuery } from '../../ui/i18n/tokenize.ts'
+import { plainText } from '../lesson/plainText.ts'
 
 export interface Paragraph {
   /** The lesson's id. */
@@ -14,16 +15,6 @@ export interface Paragraph {
   readonly stems: string
   /** What it introduces: its terms in bold, or its whole text if it is a heading. */
   readonly topics: readonly string[]
-}
-
-const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" }
-
-function plainText(html: string): string {
-  return html
-    .replace(/<[^>]*>/g, '')
-    .replace(/&(amp|lt|gt|quot|#39);/g, (entity, name: string) => ENTITIES[name] ?? entity)
-    .replace(/[ \n]+/g, ' ')
-    .trim()
 }
 
 function paddedStems(text: string): string {
