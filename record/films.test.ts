@@ -52,6 +52,7 @@ test.each([
   ['Did you mean “saga”?', 'sagga'],
   ['Did you mean “half-done”?', 'saga/half-don'],
   ['only works in your own browser', '#/?plan=my-1'],
+  ['Give the plan’s file', 'https://example.edu/faultline/#/plan?name=week-3'],
   ['damaged or incomplete', '#/plan?z=abc'],
   ['contains a program', 'tests/compat/files/plan.json'],
 ])('refuses with “%s”', async (message, subject) => {

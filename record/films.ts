@@ -55,6 +55,10 @@ async function filmsOf(subject: string): Promise<Film[]> {
   if (builtIn) return [{ name: `${builtIn.id}-plan`, plan: builtIn }]
   if (subject.includes('#/?plan='))
     throw new Error('This address only works in your own browser. Use “Copy plan link”, or save the plan as a file.')
+  if (isPlanLink(subject) && findLinks(subject)[0]?.params.some(([param]) => param === 'name'))
+    throw new Error(
+      'This short address does not contain its plan. Give the plan’s file, from the site’s “plans” folder.',
+    )
   if (isPlanLink(subject)) return [planFilm(orThrow(await readPlanLink(subject, BUILT_INS)).plan)]
   if (findLinks(subject).length > 0) return linkFilms(subject)
   if (statSync(subject, { throwIfNoEntry: false })?.isFile()) return [await fileFilm(subject)]

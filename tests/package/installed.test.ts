@@ -109,7 +109,10 @@ test('`npx faultline --zip` writes the same site as the build, of which the pack
   expect([status, err]).toEqual([0, expect.stringMatching(/^The web app is in “site\.zip” \(\d+ MB\)/)])
   const files = await unzip(join(folder, 'site.zip'))
   expect(files['index.html']).toBe(crc32(readFileSync(join(packageFolder, 'dist/index.html'))))
-  expect(files).toEqual(await unzip(join(root, 'faultline-site.zip')))
+  // A fork's site may host plans, which the package leaves out.
+  const withoutPlans = (site: typeof files) =>
+    Object.fromEntries(Object.entries(site).filter(([name]) => !name.startsWith('plans/')))
+  expect(withoutPlans(files)).toEqual(withoutPlans(await unzip(join(root, 'faultline-site.zip'))))
   expect(readdirSync(join(packageFolder, 'dist')).filter((name) => name.endsWith('.zip'))).toEqual([])
 })
 

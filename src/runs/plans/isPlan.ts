@@ -1,7 +1,7 @@
 // Tells course plans from runs. It is separate from the parsers, which are only loaded once a plan has been recognised.
 import { findLinks } from '../links/findLinks.ts'
 
-/** A plan's link has this id where a run's link has a pattern's: `#/plan?z=…&end`. */
+/** A plan's link has this id where a run's link has a pattern's: `#/plan?z=…&end`, or `#/plan?name=…`. */
 export const PLAN_LINK_ID = 'plan'
 
 /** True if the first link in the text is a plan's, even a damaged one. */

@@ -17,6 +17,8 @@ export interface Plan<Part extends PlanPart = PlanPart> extends PlanContent<Part
   readonly extras?: readonly SimulationPart[]
   /** Likewise, the name of the whole chapter, which may have two plans. */
   readonly chapterName?: LocalizedText
+  /** Set for the browser's copy of a hosted plan. `receivedAt` is in ms since 1970. */
+  readonly hosted?: { readonly name: string; readonly receivedAt: number }
 }
 
 /** It has neither slides nor lessons. */
@@ -146,6 +148,10 @@ export function untranslated(text: string): LocalizedText {
 /** Returns the lines of a slide or of a plan's objectives, without the blank ones. */
 export function listPoints(text: string = ''): string[] {
   return text.split('\n').flatMap((line) => line.trim() || [])
+}
+
+export function hasNotes(plan: PlanContent): boolean {
+  return [plan, ...plan.parts].some(({ notes }) => notes)
 }
 
 /** Returns the plan as students should receive it. */

@@ -5,6 +5,7 @@ import { faultTexts } from '../../../src/app/lab/faults/texts.ts'
 import { exerciseTexts } from '../../../src/app/learn/exercise/texts.ts'
 import { progressDialogTexts } from '../../../src/app/learn/myProgress/texts.ts'
 import { progressTexts } from '../../../src/app/learn/progress/texts.ts'
+import { hostingTexts } from '../../../src/app/teach/hosting/texts.ts'
 import { markingTexts } from '../../../src/app/teach/marking/texts.ts'
 import { planTexts } from '../../../src/app/teach/plans/texts.ts'
 import { deflate } from '../../../src/runs/links/deflate.ts'
@@ -132,6 +133,7 @@ const ON_EVERY_PAGE: readonly BadInput[] = [
   ['a dropped file that is damaged', drop('run.json', '{"faultline": 1, "pattern": "leader-el'), /incomplet/],
   ['Open: a link to no lesson', openLink('#/lesson/sagga'), /sagga/],
   ['Open: a damaged link to a plan', openLink('#/plan?z=abc&end'), /damaged|endommagé/],
+  ['Open: another site’s short address', openLink('example.edu/#/plan?name=week-3'), /another site|autre site/],
   ['Open: a plan with no such story', openFile(BAD_PLAN), /none/],
   ['the address of no pattern', changeAddress, /sagga/],
   ['Open: a link with a value out of range', openLink('#/leader-election?nodes=99'), /3 (to|à) 9/],
@@ -160,6 +162,17 @@ const addFileToPlan: Give = async (user) => {
   const typed = await type(await showRunForm(user), '#/retry')
   await user.choose(user.dialog.getByLabel(planTexts[user.language].runFile), 'run.json', BINARY)
   return typed
+}
+
+const nameAPlan: Give = async (user) => {
+  const { page, dialog, language } = user
+  const texts = hostingTexts[language]
+  // No name is proposed, so the page asks the host for no missing file.
+  await page.route('**/plans/*', (route) => route.fulfill({ body: '<html>' }))
+  await showRunForm(user)
+  await dialog.getByRole('button', { name: planTexts[language].done, exact: true }).click()
+  await dialog.getByRole('button', { name: texts.giveName }).click()
+  return submit(dialog.getByRole('textbox', { name: texts.name }), 'Week 3')
 }
 
 const addLine: Give = async ({ page, dialog, language }) => {
@@ -207,6 +220,7 @@ const PAGES: Readonly<Record<string, readonly BadInput[]>> = {
   '#/': [
     ['a plan’s editor: a link to no pattern', addLinkToPlan, /sagga/],
     ['a plan’s editor: a file that is not text', addFileToPlan, NOT_TEXT],
+    ['a plan’s short address: a name with a space', nameAPlan, /hyphens|traits d’union/],
     ['a dropped fault script', drop('faults.txt', 'crash n1 at 1s'), /Open a run first|Ouvrez d’abord/],
   ],
   '#/designer': [

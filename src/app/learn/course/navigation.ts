@@ -7,21 +7,23 @@ import type { StepRef } from '../../../runs/links/walkthroughLink.ts'
 import { firstStepOf } from '../../../runs/plans/firstStep.ts'
 import { lessonIdOf, taskOf, taskQuestion } from '../../../runs/plans/partLink.ts'
 import { isSection, type Plan, type PlanPart } from '../../../runs/plans/plan.ts'
+import { planNameFromHash, shortAddress } from '../../../runs/plans/shortAddress.ts'
 import { START_HASH, TEXTBOOKS_LINK } from '../../../session/navigation/router.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { findPlan, useFollowedPart, usePlan } from './followedPart.ts'
+import { hostedPlanId } from './hostedCopies.ts'
 import { openingStory } from './openingStory.ts'
 import { plannedStories, plans } from './plans.ts'
 
 /** Returns the link to the start page with this plan open. */
-export function planLink({ id }: Pick<Plan, 'id'>): string {
-  return `${START_HASH}?plan=${id}`
+export function planLink({ id, hosted }: Pick<Plan, 'id' | 'hosted'>): string {
+  return hosted ? shortAddress(hosted.name) : `${START_HASH}?plan=${id}`
 }
 
 /** Returns the link that shows a plan with “For teachers” unfolded. */
-export function teacherPlanLink(plan: Pick<Plan, 'id'>): string {
+export function teacherPlanLink(plan: Pick<Plan, 'id' | 'hosted'>): string {
   return `${planLink(plan)}&teach`
 }
 
@@ -34,7 +36,8 @@ export function editPlanLink(plan: Plan): string {
 }
 
 export function planIdFromHash(hash: string): string | undefined {
-  return /^#\/\?plan=([\w-]+)/.exec(hash)?.[1]
+  const name = planNameFromHash(hash)
+  return name ? hostedPlanId(name) : /^#\/\?plan=([\w-]+)/.exec(hash)?.[1]
 }
 
 /** Returns the link to the plan at one of its slides, which has no page of its own. */
@@ -42,10 +45,15 @@ export function slideLink({ plan, index }: PlanPosition): string {
   return `${planLink(plan)}&part=${index + 1}`
 }
 
+/** Returns -1 if the address names no slide. */
+export function slideIndexFromHash(hash: string): number {
+  return Number(/&part=(\d+)/.exec(hash)?.[1] ?? 0) - 1
+}
+
 /** Returns the slide that the address names, or null. */
 export function findSlidePosition(hash: string): PartInPlan | null {
   const plan = findPlan(planIdFromHash(hash))
-  const index = Number(/&part=(\d+)/.exec(hash)?.[1]) - 1
+  const index = slideIndexFromHash(hash)
   const part = plan?.parts[index]
   return plan && part?.kind === 'slide' ? { plan, index, part } : null
 }

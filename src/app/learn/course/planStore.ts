@@ -1,6 +1,6 @@
 // The course plans kept in this browser, whether written here or received. Each has its own storage key. A tab only
 // replaces a plan that it has shown: if two tabs disagree, both plans are kept. An entry that this version cannot read
-// is left as it is.
+// is left as it is. The copies of hosted plans are listed here too, but hostedCopies.ts stores them.
 import { create } from 'zustand'
 import { shallow } from 'zustand/shallow'
 import { type Plan, type PlanContent, withoutNotes } from '../../../runs/plans/plan.ts'
@@ -8,11 +8,12 @@ import { parsePlanFile, writePlanFile } from '../../../runs/plans/planFile.ts'
 import { keysWithPrefix } from '../../../session/persistence/storage.ts'
 import { createStoredValues, onStorageChange, warnOfUnsavedWork } from '../../../session/persistence/storedValue.ts'
 import { persistStorage } from '../../ui/state/persistStorage.ts'
+import { readHostedCopies, writeHostedCopy } from './hostedCopies.ts'
 
 const KEY_PREFIX = 'faultline.plan.'
 
 interface MyPlans {
-  /** Oldest first. */
+  /** Newest first. */
   readonly plans: readonly Plan[]
   /** The ids of the plans whose last change could not be stored. They last until the tab is closed. */
   readonly unsavedIds: readonly string[]
@@ -32,8 +33,9 @@ const writtenIds = new Set<string>()
 function readPlans(): MyPlans {
   const storedIds = keysWithPrefix(KEY_PREFIX).map((key) => key.slice(KEY_PREFIX.length))
   const ids = [...new Set([...storedIds, ...writtenIds])].sort()
+  const plans = [...ids.flatMap((id) => storedPlan(id).read() ?? []), ...readHostedCopies()]
   return {
-    plans: ids.flatMap((id) => storedPlan(id).read() ?? []),
+    plans: plans.sort((a, b) => dateOfPlan(b) - dateOfPlan(a)),
     unsavedIds: ids.filter((id) => !storedPlan(id).isSaved()),
   }
 }
@@ -73,17 +75,23 @@ export function savePlan(plan: Plan): void {
   persistStorage()
 }
 
-export function deletePlan({ id }: Plan): void {
-  if (!isChangedElsewhere(id)) storedPlan(id).update(() => null)
+export function deletePlan({ id, hosted }: Plan): void {
+  if (hosted) writeHostedCopy(hosted.name, null)
+  else if (!isChangedElsewhere(id)) storedPlan(id).update(() => null)
   publish()
 }
 
-/** Ids sort by creation time. */
+/** An id starts with its creation time. */
 function newPlanId(): string {
   return `my-${Date.now().toString(36)}${Math.random().toString(36).slice(2, 6)}`
 }
 
-function newPlan({ extras: _, chapterName: __, ...content }: Omit<Plan, 'id'>): Plan {
+/** Returns when a plan was created or received, in ms since 1970. */
+export function dateOfPlan({ id, hosted }: Plan): number {
+  return hosted?.receivedAt ?? (Number.parseInt(id.slice('my-'.length).slice(0, 8), 36) || 0)
+}
+
+function newPlan({ extras: _, chapterName: __, hosted: ___, ...content }: Omit<Plan, 'id'>): Plan {
   return { ...content, id: newPlanId() }
 }
 
@@ -98,10 +106,16 @@ export function addPlan(content: Omit<Plan, 'id'>): Plan {
 export function keepReceivedPlan(content: PlanContent): Plan {
   const file = writePlanFile(content)
   const isSame = (plan: Plan) => writePlanFile(plan) === file || writePlanFile(withoutNotes(plan)) === file
-  const kept = useMyPlans.getState().plans.find(isSame)
+  const kept = useMyPlans.getState().plans.find((plan) => !plan.hosted && isSame(plan))
   if (kept) return kept
   const plan = newPlan(content)
   writePlan(plan)
   publish()
   return plan
+}
+
+/** Keeps what the host has under this name, in place of its earlier version. */
+export function keepHostedPlan(name: string, content: PlanContent): void {
+  writeHostedCopy(name, content)
+  publish()
 }

@@ -32,7 +32,7 @@ export function hasQuiz(plan: Plan): boolean {
   return quizParts(plan).length > 0
 }
 
-/** Like the plan's own address, it only works in this browser unless the plan is built in. */
-export function quizLink({ id }: Pick<Plan, 'id'>): string {
-  return `${QUIZ_LINK}/${id}`
+/** Like the plan's own address, it only works in this browser unless the plan is built in or hosted. */
+export function quizLink({ id, hosted }: Pick<Plan, 'id' | 'hosted'>): string {
+  return hosted ? `${QUIZ_LINK}?name=${hosted.name}` : `${QUIZ_LINK}/${id}`
 }

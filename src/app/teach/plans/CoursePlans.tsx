@@ -36,7 +36,7 @@ export function CoursePlans() {
         <PlanList plans={classPlans} onOpen={(plan) => replaceHash(teacherPlanLink(plan))} />
       </section>
       <OpenPlan hash={hash} replaceHash={replaceHash} />
-      {hash === HOSTING_LINK && <HostingDialog onClose={() => replaceHash(START_HASH)} />}
+      {hash.startsWith(HOSTING_LINK) && <HostingDialog hash={hash} onClose={() => replaceHash(START_HASH)} />}
     </>
   )
 }

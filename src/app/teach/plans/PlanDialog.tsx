@@ -1,7 +1,7 @@
 // Shows a course plan, built in or not, with a link to each of its parts.
 
-import { useEffect, useState } from 'react'
-import { isLinked, listPoints, type Plan, totalMinutes } from '../../../runs/plans/plan.ts'
+import { type ReactNode, useEffect, useState } from 'react'
+import { hasNotes, isLinked, listPoints, type Plan, totalMinutes } from '../../../runs/plans/plan.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { formatMinutes } from '../../learn/course/formatMinutes.ts'
 import { PartAnchor } from '../../learn/course/PartAnchor.tsx'
@@ -25,25 +25,30 @@ const ChapterExtras = lazyComponent(async () => (await import('./ChapterExtras.t
   preload: false,
 })
 
-interface Props {
-  readonly plan: Plan
+export interface PlanView {
   /** True to start with a teacher's buttons unfolded. */
   readonly isForTeacher?: boolean
   /** The slide that the reader was led to. */
-  readonly slideIndex?: number | undefined
+  readonly slideIndex?: number
   onClose(): void
 }
 
-export function PlanDialog({ plan, isForTeacher = false, slideIndex, onClose }: Props) {
+interface Props extends PlanView {
+  readonly plan: Plan
+  /** For a hosted plan, how recent the browser's copy is. */
+  readonly status?: ReactNode
+}
+
+export function PlanDialog({ plan, status, isForTeacher = false, slideIndex, onClose }: Props) {
   const text = useText()
   const texts = useTexts(planTexts)
   useEffect(() => void preloadPlan(plan), [plan])
   const [showsNotes, setShowsNotes] = useState(false)
-  const hasNotes = [plan, ...plan.parts].some(({ notes }) => notes)
   const duration = text(formatMinutes(totalMinutes(plan.parts))).replaceAll(' ', '\u00a0')
   const title = `${text(plan.title)}, ${duration}`
   return (
     <Dialog title={title} onClose={onClose}>
+      {status}
       <div className={css.ways}>
         <StartButton plan={plan} />
         {hasQuiz(plan) && (
@@ -53,8 +58,8 @@ export function PlanDialog({ plan, isForTeacher = false, slideIndex, onClose }: 
         )}
       </div>
       <ForTeachers className={css.teachers} startsOpen={isForTeacher}>
-        <PlanActions plan={plan} />
-        {hasNotes && (
+        <PlanActions plan={plan} onRemoved={onClose} />
+        {hasNotes(plan) && (
           <Checkbox
             className={css.notesSwitch}
             label={texts.teacherNotes}

@@ -1,12 +1,15 @@
 // The dialog in which a teacher edits a course plan. Every change is saved as it is made.
-import { useRef, useState } from 'react'
+import { useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { PLAN_LIMITS, type Plan, type PlanPart, totalMinutes } from '../../../runs/plans/plan.ts'
+import { findPlan } from '../../learn/course/followedPart.ts'
 import { formatMinutes } from '../../learn/course/formatMinutes.ts'
+import { namePlan } from '../../learn/course/hostingStore.ts'
 import { deletePlan, savePlan } from '../../learn/course/planStore.ts'
 import controls from '../../ui/components/controls.module.css'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
+import { DeleteButton } from './DeleteButton.tsx'
 import { OptionalTextField, RequiredTextField } from './fields.tsx'
 import { PartPicker } from './PartPicker.tsx'
 import { PartRow } from './PartRow.tsx'
@@ -48,6 +51,8 @@ export function PlanEditor({ plan, onDone, onDeleted }: Props) {
   const discard = () => {
     onDeleted()
     deletePlan(plan)
+    // A plan that another tab has changed is not deleted.
+    if (!findPlan(plan.id)) namePlan(plan, null)
   }
   // A new plan that was left untouched is not worth keeping.
   const finish =
@@ -109,23 +114,5 @@ export function PlanEditor({ plan, onDone, onDeleted }: Props) {
         </footer>
       </div>
     </Dialog>
-  )
-}
-
-/** Asks for confirmation. */
-function DeleteButton({ onConfirm }: { onConfirm(): void }) {
-  const texts = useTexts(planTexts)
-  const [isConfirming, setConfirming] = useState(false)
-  return (
-    <>
-      {isConfirming && (
-        <button type="button" className={`${controls.button} ${css.danger}`} onClick={onConfirm}>
-          {texts.confirmDelete}
-        </button>
-      )}
-      <button type="button" className={`${controls.button} ${css.delete}`} onClick={() => setConfirming(!isConfirming)}>
-        {isConfirming ? texts.cancel : texts.deletePlan}
-      </button>
-    </>
   )
 }

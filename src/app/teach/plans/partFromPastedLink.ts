@@ -4,7 +4,7 @@ import { unknownPractice } from '../../../runs/plans/readPlan.ts'
 import { type PartResult, partFromLink } from '../../../runs/plans/savedRun.ts'
 import { walkthroughTitle } from '../../learn/course/navigation.ts'
 import { practiceParts } from '../../learn/course/practiceParts.ts'
-import { partFromLessonLink } from './lessonParts.ts'
+import { partFromLessonLink } from '../../learn/lesson/lessonParts.ts'
 
 /** Returns the part that a link opens: a lesson, practice, a story from its step, or a run. */
 export async function partFromPastedLink(text: string): Promise<PartResult<PlanPart>> {

@@ -18,6 +18,7 @@ const en = {
   project: 'Project',
   projectFromSlide: 'Project from this slide',
   myPlans: 'My plans',
+  hosted: 'hosted copy',
   newPlan: 'Create your own plan',
   cannotOpen: 'This course plan cannot be opened',
   empty: 'This plan has no parts yet.',
@@ -33,7 +34,7 @@ const en = {
   planTitle: 'Plan title',
   notes: 'Notes',
   notesHelp:
-    'Notes appear in the speaker window, and are saved in the plan’s file. They are not projected, and the plan’s link only has them if you include them.',
+    'Notes appear in the speaker window, and “Save as file” keeps them. They are neither projected nor in the file to host, and the plan’s link only has them if you include them.',
   parts: 'Parts',
   title: 'Title',
   minutes: 'Minutes',
@@ -81,6 +82,7 @@ const fr: typeof en = {
   project: 'Projeter',
   projectFromSlide: 'Projeter à partir de cette diapositive',
   myPlans: 'Mes plans',
+  hosted: 'copie hébergée',
   newPlan: 'Créer votre propre plan',
   cannotOpen: 'Impossible d’ouvrir ce plan de cours',
   empty: 'Ce plan ne contient encore aucune partie.',
@@ -96,7 +98,7 @@ const fr: typeof en = {
   planTitle: 'Titre du plan',
   notes: 'Notes',
   notesHelp:
-    'Les notes s’affichent dans la fenêtre du présentateur et figurent dans le fichier du plan. Elles ne sont pas projetées, et le lien du plan ne les contient que si vous les y incluez.',
+    'Les notes s’affichent dans la fenêtre du présentateur et «\u202fEnregistrer le fichier\u202f» les conserve. Elles ne sont ni projetées ni dans le fichier à héberger, et le lien du plan ne les contient que si vous les y incluez.',
   parts: 'Parties',
   title: 'Titre',
   minutes: 'Minutes',

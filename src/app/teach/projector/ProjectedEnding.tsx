@@ -42,7 +42,7 @@ export function ProjectedEnding({ pattern, walkthrough, stepRef }: Props) {
           {walkthrough.outage && <OutageSource source={walkthrough.outage.source} />}
           <StoryTerms patternId={patternId} walkthrough={walkthrough} namesOnly />
         </div>
-        <ProjectedLink hash={writeWalkthroughLink(patternId, { id: stepRef.id, stepId: null })} isLarge />
+        <ProjectedLink hash={writeWalkthroughLink(patternId, { id: stepRef.id, stepId: null })} size="large" />
       </div>
     </ProjectorFrame>
   )

@@ -9,11 +9,11 @@ import type { PartInPlan } from '../../learn/course/navigation.ts'
 import { useText } from '../../ui/i18n/messages.ts'
 import { reconnectSpeaker } from '../speaker/openSpeaker.ts'
 import { asksForWork, type Brief } from './brief.ts'
-import { shortPartLink } from './classLinks.ts'
 import { PartHeading } from './PartHeading.tsx'
 import { ProjectedLink } from './ProjectedLink.tsx'
 import { ProjectorFrame } from './ProjectorFrame.tsx'
 import css from './Slides.module.css'
+import { shortPartLink } from './shortPartLink.ts'
 import { isShort, TaskColumn } from './TaskColumn.tsx'
 
 interface Props {

@@ -30,7 +30,7 @@ export function ProjectedText({ position }: { readonly position: PartInPlan }) {
     >
       <div className={css.ending}>
         <FittedPoints points={brief?.paragraphs ?? []} maxSize={MAX_POINT_SIZE} />
-        {part.kind === 'lesson' && <ProjectedLink hash={partLink(part, language)} isLarge />}
+        {part.kind === 'lesson' && <ProjectedLink hash={partLink(part, language)} size="large" />}
       </div>
     </ProjectorFrame>
   )

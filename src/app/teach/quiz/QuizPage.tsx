@@ -13,6 +13,7 @@ import controls from '../../ui/components/controls.module.css'
 import { ForTeachers } from '../../ui/components/ForTeachers.tsx'
 import { Page } from '../../ui/components/Page.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
+import { hostingTexts } from '../hosting/texts.ts'
 import { planTexts } from '../plans/texts.ts'
 import { Prepared } from './Prepared.tsx'
 import css from './Quiz.module.css'
@@ -36,6 +37,7 @@ export function QuizPage() {
 function PlanQuiz({ source }: { readonly source: QuizSource }) {
   const text = useText()
   const texts = useTexts(selfTestTexts)
+  const { maybeOutdated } = useTexts(hostingTexts)
   const parts = quizParts(source.plan)
   const planId = planIdFromHash(source.planHash) ?? ''
   const chapterLink = chapterLinkOfPlan(planId)
@@ -44,6 +46,7 @@ function PlanQuiz({ source }: { readonly source: QuizSource }) {
       <p className={css.plan}>
         <a href={chapterLink ?? source.planHash}>{text(quizSubject(source.plan))}</a>
       </p>
+      {source.mayBeOutdated && <p role="status">{maybeOutdated}</p>}
       <Prepared prepare={() => loadPool(parts)}>
         {(pool) =>
           pool.length === 0 ? (

@@ -1,8 +1,9 @@
 import { listPoints, type Plan, type SlidePart, totalMinutes } from '../../../../runs/plans/plan.ts'
 import { formatMinutes } from '../../../learn/course/formatMinutes.ts'
 import { openingStory } from '../../../learn/course/openingStory.ts'
+import { sharedPlanLink } from '../../../learn/course/sharedPlanLink.ts'
 import { MESSAGES } from '../../../ui/i18n/messages.ts'
-import { coverLink } from '../../projector/classLinks.ts'
+import { askHostAbout } from '../../hosting/askHost.ts'
 import { type JobControl, mapInTurn } from '../job.ts'
 import type { ExportEnvironment, MaterialSource } from '../source.ts'
 import { assignmentSlide } from './assignmentSlide.ts'
@@ -33,11 +34,12 @@ function pointsSlide({ title, points }: SlidePart, context: readonly string[], {
 }
 
 async function planCover(plan: Plan, { lang, baseUrl }: ExportEnvironment): Promise<Slide> {
+  await askHostAbout(plan)
   return {
     kind: 'cover',
     context: [formatMinutes(totalMinutes(plan.parts))[lang]],
     heading: plan.title[lang],
-    link: baseUrl + (await coverLink(plan)),
+    link: baseUrl + (await sharedPlanLink(plan)).hash,
     points: plan.parts.map(({ title }) => title[lang]),
   }
 }

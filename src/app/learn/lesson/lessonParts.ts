@@ -5,14 +5,18 @@ import { findLessonId, type LessonRef } from '../../../runs/links/lessonLink.ts'
 import { inPart } from '../../../runs/plans/errorTexts.ts'
 import { lessonIdOf } from '../../../runs/plans/partLink.ts'
 import { type LessonPart, PLAN_LIMITS, type PlanContent } from '../../../runs/plans/plan.ts'
-import { unknownLesson } from '../../../runs/plans/readPlan.ts'
+import type { PlanResult } from '../../../runs/plans/planFile.ts'
+import { readPlanFile, unknownLesson } from '../../../runs/plans/readPlan.ts'
 import type { PartResult } from '../../../runs/plans/savedRun.ts'
 import { unknownName } from '../../../sim/interventions/syntax/unknownName.ts'
 import type { Language, LocalizedText } from '../../../text/localizedText.ts'
 import { inBoth } from '../../../text/sentences.ts'
-import { type LessonCard, listLessons } from '../../learn/lesson/lessonList.ts'
-import { lessonLoader } from '../../learn/lesson/lessonLoader.ts'
-import { findSectionAbout, type ParsedLesson, parseLesson } from '../../learn/lesson/renderLesson.tsx'
+import { type LessonCard, listLessons } from './lessonList.ts'
+import { lessonLoader } from './lessonLoader.ts'
+import { findSectionAbout, type ParsedLesson, parseLesson } from './renderLesson.tsx'
+import { lessonTexts } from './texts.ts'
+
+const LESSON_NOT_LOADED = inBoth((lang) => lessonTexts[lang].failed)
 
 const MINUTES = { lesson: 15, section: 5 }
 
@@ -54,8 +58,15 @@ export async function partFromLessonLink(link: LessonRef): Promise<PartResult<Le
   return toLessonPart(card, section)
 }
 
+/** Like `readPlanFile`, but also checks the lessons' sections, since a file may have been written by hand. */
+export async function readPlanFileWithSections(text: string): Promise<PlanResult> {
+  const result = await readPlanFile(text)
+  const why = 'plan' in result && (await findUnknownSection(result.plan).catch(() => LESSON_NOT_LOADED))
+  return why ? { why } : result
+}
+
 /** Returns the reason to refuse a plan that names a section which its lesson lacks, or null. */
-export async function findUnknownSection({ parts }: PlanContent): Promise<LocalizedText | null> {
+async function findUnknownSection({ parts }: PlanContent): Promise<LocalizedText | null> {
   for (const [index, part] of parts.entries()) {
     if (part.kind !== 'lesson' || part.section === undefined) continue
     const ids = (await loadSections(lessonIdOf(part))).map(({ id }) => id)
