@@ -4,7 +4,7 @@ import { create } from 'zustand'
 import { asFields } from '../../../runs/files/runFile.ts'
 import { digest } from '../../../runs/plans/digest.ts'
 import { hasNotes, type Plan, type PlanContent, withoutNotes } from '../../../runs/plans/plan.ts'
-import { writePlanFile } from '../../../runs/plans/planFile.ts'
+import { toPlanFile, writePlanFile } from '../../../runs/plans/planFile.ts'
 import { readPlanFile } from '../../../runs/plans/readPlan.ts'
 import { isPlanName } from '../../../runs/plans/shortAddress.ts'
 import { createStoredValue, onStorageChange } from '../../../session/persistence/storedValue.ts'
@@ -71,7 +71,9 @@ export function rememberAnswer(name: string, answer: HostAnswer): void {
 
 /** `plan` must come from `readPlanFile`, which trims its texts and rewrites its runs' links. */
 export function toAnswer(plan: PlanContent): HostAnswer & { readonly file: 'plan' } {
-  return { file: 'plan', digest: digest(writePlanFile(withoutNotes(plan))), hasNotes: hasNotes(plan) }
+  // Without the format's version, an answer still stands after an update.
+  const { faultlinePlan: _, ...fields } = toPlanFile(withoutNotes(plan))
+  return { file: 'plan', digest: digest(JSON.stringify(fields)), hasNotes: hasNotes(plan) }
 }
 
 /** Only a `current` file equals the plan without its notes. It is `unknown` until the host has answered once. */
