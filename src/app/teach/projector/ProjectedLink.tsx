@@ -13,7 +13,7 @@ import { projectorTexts } from './texts.ts'
 /** Nobody would copy a longer address from the screen. */
 const MAX_TYPED_LENGTH = 120
 /** The capacities of QR versions 6, 13 and 20. In the same room, a denser code is too fine for a phone across a hall. */
-const MAX_SLIDE_LENGTH = { small: 134, large: 425, cover: MAX_QR_LENGTH }
+export const MAX_SLIDE_LENGTH = { small: 134, large: 425, cover: MAX_QR_LENGTH }
 /** The side of version 13, in modules and with its margin. On a cover, a code with more grows, and its modules keep their size. */
 const LARGE_MODULES = 77
 

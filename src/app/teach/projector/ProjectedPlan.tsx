@@ -2,7 +2,6 @@
 import { useEffect } from 'react'
 import { listPoints, type Plan } from '../../../runs/plans/plan.ts'
 import { isPageHash } from '../../../session/navigation/router.ts'
-import { MAX_QR_LENGTH } from '../../lab/share/encodeQr.ts'
 import { pageUrl } from '../../lab/share/pageUrl.ts'
 import { findPlan } from '../../learn/course/followedPart.ts'
 import { findSlidePosition, planIdFromHash } from '../../learn/course/navigation.ts'
@@ -10,7 +9,7 @@ import { useText } from '../../ui/i18n/messages.ts'
 import { askHostAbout } from '../hosting/askHost.ts'
 import { useSharedLink } from '../hosting/useSharedLink.ts'
 import { FittedPoints } from './FittedPoints.tsx'
-import { ProjectedLink } from './ProjectedLink.tsx'
+import { MAX_SLIDE_LENGTH, ProjectedLink } from './ProjectedLink.tsx'
 import { ProjectedText } from './ProjectedText.tsx'
 import { ProjectorFrame } from './ProjectorFrame.tsx'
 import { closeProjector } from './projectorMode.ts'
@@ -35,12 +34,14 @@ function Cover({ plan }: { readonly plan: Plan }) {
   const text = useText()
   const points = plan.objectives ? listPoints(text(plan.objectives)) : plan.parts.map(({ title }) => text(title))
   const hash = useSharedLink(plan)?.hash
-  const hasCode = hash !== undefined && pageUrl(hash).length <= MAX_QR_LENGTH
+  const { length } = pageUrl(hash ?? '')
+  const hasCode = hash !== undefined && length <= MAX_SLIDE_LENGTH.cover
+  const headlineClass = hasCode && length > MAX_SLIDE_LENGTH.large ? css.aboveDenseCode : css.coverHeadline
   useEffect(() => void askHostAbout(plan), [plan])
   useTextSlideKeys()
   const headline = (
     // The title is fitted again when a dense code takes some of its room.
-    <ShrinkToFit key={hash} className={css.coverHeadline}>
+    <ShrinkToFit key={headlineClass} className={headlineClass}>
       <p className={css.coverTitle}>{text(plan.title)}</p>
     </ShrinkToFit>
   )
