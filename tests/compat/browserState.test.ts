@@ -21,6 +21,7 @@ import state1_10_0 from './browserState/1.10.0.json' with { type: 'json' }
 import state2_0_0 from './browserState/2.0.0.json' with { type: 'json' }
 import state2_1_0 from './browserState/2.1.0.json' with { type: 'json' }
 import state2_2_0 from './browserState/2.2.0.json' with { type: 'json' }
+import state2_3_0 from './browserState/2.3.0.json' with { type: 'json' }
 import state5a7d3795 from './browserState/5a7d3795.json' with { type: 'json' }
 import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
@@ -31,18 +32,22 @@ type Entries = Record<string, string>
 
 afterEach(() => void vi.unstubAllGlobals())
 
-async function openTab(state: { localStorage: Entries; sessionStorage: Entries }) {
+/** `path` is the page's, on which a hosted plan's keys depend. */
+async function openTab(state: { path?: string; localStorage: Entries; sessionStorage: Entries }) {
   const local = Object.assign(createFakeStorage().entries, state.localStorage)
   const session = Object.assign(createFakeStorage().entries, state.sessionStorage)
   vi.stubGlobal('localStorage', local)
   vi.stubGlobal('sessionStorage', session)
+  if (state.path) vi.stubGlobal('location', { pathname: state.path, hash: '' })
   vi.resetModules()
   return {
     local,
     session,
     ...(await import('../../src/app/design/saved/designStore.ts')),
     ...(await import('../../src/app/learn/course/followedPart.ts')),
+    ...(await import('../../src/app/learn/course/hostingStore.ts')),
     ...(await import('../../src/app/learn/course/planProgress.ts')),
+    ...(await import('../../src/app/learn/course/planStore.ts')),
     ...(await import('../../src/app/learn/lesson/readingPlaces.ts')),
     ...(await import('../../src/app/learn/progress/progressStore.ts')),
     ...(await import('../../src/app/shell/palette/recentCommands.ts')),
@@ -69,6 +74,7 @@ test.each([
   ['2.0.0', state2_0_0, 1],
   ['2.1.0', state2_1_0, 1],
   ['2.2.0', state2_2_0, 1],
+  ['2.3.0', state2_3_0, 1],
 ])('the last session of %s keeps its branches', async (_, state, branchCount) => {
   const session = await parseSession(state.localStorage['faultline.last'], loadPattern)
   expect(session).toMatchObject({ ignored: [], history: { tree: { branches: { length: branchCount } } } })
@@ -291,6 +297,28 @@ test('the plan of 2.2.0 keeps its slides, its lessons and its step, and the lear
   expect(parts[tab.indexToContinue(parts, progress)]).toMatchObject({ id: 'half-done', step: 'stuck' })
 })
 
+test('the hosted plan of 2.3.0 keeps its copy, its finished section and the learner’s place in the next', async () => {
+  const tab = await openTab(state2_3_0)
+  const copy = tab.findPlan(tab.useFollowedPart.getState().planId)
+  const { parts = [] } = copy ?? {}
+  const { progress } = tab.useProgress.getState()
+  expect(copy).toMatchObject({ title: { en: 'Week 6: retries' }, hosted: { name: 'week-6-retries' } })
+  expect(parts.map(({ kind }) => kind)).toEqual(['slide', 'lesson', 'lesson', 'run'])
+  expect(parts.filter((part) => part.kind !== 'slide' && tab.isPartDone(part, progress))).toMatchObject([
+    { section: 'the-problem' },
+  ])
+  expect(progress.places['lesson:retry/in-short']).toMatchObject({ plan: copy?.id })
+  expect(parts[tab.indexToContinue(parts, progress)]).toMatchObject({ section: 'in-short' })
+})
+
+test('the teacher’s plan of 2.3.0 keeps its notes and its name, and the host’s last answer', async () => {
+  const tab = await openTab(state2_3_0)
+  const own = tab.useMyPlans.getState().plans.filter(({ hosted }) => !hosted)
+  expect(own).toMatchObject([{ notes: { en: 'Ask about jitter.' }, parts: { length: 4 } }])
+  expect(own.map((plan) => tab.nameOfPlan(plan))).toEqual(['week-6-retries'])
+  expect(await Promise.all(own.map((plan) => tab.compareWithHost(plan, 'week-6-retries')))).toEqual(['current'])
+})
+
 test('the draft that was reset in 2.0.0 can still be restored', async () => {
   expect((await openTab(state2_0_0)).readDraft('token-bucket')).toMatchObject({
     text: expect.stringMatching(/^export default/),
@@ -328,6 +356,7 @@ const historyEntries = [
   state2_0_0,
   state2_1_0,
   state2_2_0,
+  state2_3_0,
 ]
   .flatMap(({ sessionStorage }) => Object.entries<string>(sessionStorage))
   .filter(([key]) => key.startsWith('faultline.entry.'))
@@ -340,7 +369,15 @@ test('what a later release stored is neither read nor replaced', async () => {
   const newer = JSON.stringify({ version: 99, theme: 'dark', ids: ['line'], rightOpen: true, index: 2 })
   const entriesOf = (...names: string[]) => Object.fromEntries(names.map((name) => [`faultline.${name}`, newer]))
   const state = {
-    localStorage: entriesOf('preferences', 'recentCommands', 'panels', 'lastWorkload', 'draft.gossip'),
+    localStorage: entriesOf(
+      'preferences',
+      'recentCommands',
+      'panels',
+      'lastWorkload',
+      'draft.gossip',
+      'hosting./',
+      'hostedPlan./#week-3',
+    ),
     sessionStorage: entriesOf('followedPart', 'reading'),
   }
   const tab = await openTab(state)
@@ -355,6 +392,8 @@ test('what a later release stored is neither read nor replaced', async () => {
   tab.lastWorkload.update(() => ({ variant: 'broadcast', parameters: {} }))
   tab.saveDraft('gossip', 'code', null)
   tab.useFollowedPart.setState({ index: 0 })
+  tab.rememberAnswer('week-3', { file: 'missing' })
+  tab.keepHostedPlan('week-3', { title: { en: 'Week 3', fr: 'Semaine 3' }, parts: [] })
   tab.savePlace({ lesson: 'retry', entryId: 1, section: '', fraction: 0 })
   expect({ localStorage: { ...tab.local }, sessionStorage: { ...tab.session } }).toEqual(state)
   expect(tab.isDraftSaved('gossip')).toBe(false)
