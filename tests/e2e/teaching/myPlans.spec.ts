@@ -143,6 +143,10 @@ test('every kind of part plays in the lab and on the projector @exhaustive', asy
     await page.getByRole('navigation', { name: labOf(page).labels.projector.controls }).waitFor()
     await page.keyboard.press('PageDown')
     await expect(page.getByRole('heading', { name: title })).toBeAttached()
+    if (title !== 'Second run') continue
+    // This run is playing, so a press first jumps to its end.
+    await page.keyboard.press('PageDown')
+    await expect(page.getByRole('button', { name: 'Replay' })).toBeVisible()
   }
   // A program waits to be run, and the remote can skip it.
   await page.keyboard.press('PageDown')
