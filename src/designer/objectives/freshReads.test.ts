@@ -34,7 +34,7 @@ const writes = (...timesMs: number[]) => asksAt(timesMs, 'route=write key=0')
 
 /**
  * Returns the sentence of the violation, or else "held" or "untested". A run without a stale read is "lucky" if the reason why it
- * is untested is that its TTLs exceed the limit. The naive check must agree.
+ * is untested is that its TTLs reach the limit. The naive check must agree.
  */
 function judge(design: TestDesign, staleMs: number, interventions: string[]): string {
   const objective: Objective = { kind: 'fresh-reads', staleMs }
@@ -74,7 +74,8 @@ describe('a cache', () => {
       ...cached({ ttlMs }),
       components: cached({ ttlMs }).components.with(0, { ...USERS, rate: 40 } as Part),
     })
-    expect(judge(busy(1000), 1000, [])).toBe('held')
+    expect(judge(busy(900), 1000, [])).toBe('held')
+    expect(judge(busy(1000), 1000, [])).toBe('lucky')
     expect(judge(busy(1500), 1000, [])).toContain('@cache')
   })
 
@@ -114,7 +115,8 @@ describe('a cache', () => {
     // Reads go to each replica in turn, and the standby's fills the cache 700 ms after the write.
     const script = [...asksAt([100], 'route=read key=1'), ...writes(1000), ...reads(1700, 2600, 9000)]
     expect(judge(design, 1200, script)).toContain('900 ms old, without the write that @db-1 had acknowledged 1.6 s')
-    expect(judge(design, 1800, script)).toBe('held')
+    expect(judge(design, 1800, script)).toBe('lucky')
+    expect(judge(design, 1801, script)).toBe('held')
   })
 
   test('lacks a write that reuses the position of a lost one', () => {
@@ -150,7 +152,9 @@ describe('a cache', () => {
   test('is not tested by a run that is shorter than the limit, unless it cannot exceed it', () => {
     const script = [...reads(1000, 9000), ...writes(2000)]
     expect(judge(cached({ ttlMs: 60_000 }), 20_000, script)).toBe('lucky')
-    expect(judge(cached({ ttlMs: 20_000 }), 20_000, script)).toBe('untested')
+    expect(judge(cached({ ttlMs: 20_000 }), 20_000, script)).toBe('lucky')
+    const waiting = { ...cached({ ttlMs: 19_500 }), connections: [{ from: 'users', to: 'api', timeoutMs: 1000 }] }
+    expect(judge(waiting, 20_000, script)).toBe('untested')
     expect(judge(cached({ ttlMs: 15_000 }), 20_000, script)).toBe('held')
   })
 })
@@ -165,7 +169,8 @@ describe('a CDN', () => {
     )
     expect(judge(behindCdn({ warm: true, ttlMs: 3_600_000 }, ...origin), 0, script)).toContain('at least 3 s old')
     expect(judge(behindCdn({ ttlMs: 500 }, ...origin), 0, script)).toBe('lucky')
-    expect(judge(behindCdn({ ttlMs: 500 }, ...origin), 500, script)).toBe('held')
+    expect(judge(behindCdn({ ttlMs: 500 }, ...origin), 500, script)).toBe('lucky')
+    expect(judge(behindCdn({ ttlMs: 500 }, ...origin), 501, script)).toBe('held')
   })
 
   test('is judged on an expired entry', () => {
@@ -189,7 +194,8 @@ describe('a CDN', () => {
     }
     const script = ['ask staff request route=read key=0 at 1s', ...writes(1100), ...reads(1900, 2800, 9000)]
     expect(judge(staff, 1200, script)).toContain('@edge answered a read of key 0 from an entry that was 900 ms old')
-    expect(judge(staff, 2000, script)).toBe('held')
+    expect(judge(staff, 2000, script)).toBe('lucky')
+    expect(judge(staff, 2001, script)).toBe('held')
   })
 
   test('holds what a call that it shared with another request saw', () => {
