@@ -1,4 +1,4 @@
-// Checks that no released id is renamed or removed. ids.json lists the ids of every release up to 2.2.0.
+// Checks that no released id is renamed or removed. ids.json lists the ids of every release up to 2.3.0.
 import { expect, test } from 'vitest'
 import * as library from '../../src/api/index.ts'
 import { plans } from '../../src/app/learn/course/plans.ts'

@@ -1,4 +1,4 @@
-// Checks that links to lessons' sections and embedded figures keep working. The JSON files list those released up to 2.2.0.
+// Checks that links to lessons' sections and embedded figures keep working. The JSON files list those released up to 2.3.0.
 import { expect, test } from 'vitest'
 import { listSectionIds } from '../../build/lesson.ts'
 import { lessonLink, readLessonLink } from '../../src/runs/links/lessonLink.ts'
