@@ -7,6 +7,7 @@ import { shortAddress } from '../../../runs/plans/shortAddress.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { pageUrl } from '../../lab/share/pageUrl.ts'
 import { compareWithHost, type HostedState, nameOfPlan, useHosting } from '../../learn/course/hostingStore.ts'
+import { useMyPlans } from '../../learn/course/planStore.ts'
 import { saveFile } from '../../ui/browser/saveFile.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -48,8 +49,11 @@ interface NamedPlanProps {
 }
 
 function NamedPlan({ plan, name, saveButton, onRename }: NamedPlanProps) {
+  const text = useText()
   const texts = useTexts(hostingTexts)
   const { outcome, repeat } = useHostRequest(askHost, name)
+  const names = useHosting((hosting) => hosting.names)
+  const namesake = useMyPlans(({ plans }) => plans.find(({ id }) => id !== plan.id && names[id] === name))
   const download = () =>
     saveFile(`${name}.json`, new Blob([writePlanFile(withoutNotes(plan))], { type: 'application/json' }))
   return (
@@ -57,6 +61,11 @@ function NamedPlan({ plan, name, saveButton, onRename }: NamedPlanProps) {
       <p>
         <strong>{texts.address}</strong> <span translate="no">{pageUrl(shortAddress(name))}</span>
       </p>
+      {namesake && (
+        <p role="alert" className={controls.error}>
+          {texts.sharedName(text(namesake.title))}
+        </p>
+      )}
       <HostStatus plan={plan} name={name} download={outcome?.result} />
       <div className={css.buttons}>
         <button ref={saveButton} type="button" className={controls.button} onClick={download}>

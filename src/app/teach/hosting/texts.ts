@@ -22,7 +22,7 @@ const en = {
   checkAgain: 'Check again',
   checking: 'Checking the hosted file…',
   states: {
-    current: 'The hosted file is up to date, so the covers and “Copy plan link” use the short address.',
+    current: 'The hosted file is up to date, so the covers and any link without notes use the short address.',
     outdated:
       'The hosted file is out of date. Until you replace it, the covers and “Copy plan link” use the long link.',
     hasNotes:
@@ -33,8 +33,10 @@ const en = {
   },
   lastAnswer: 'That was the site’s last answer.',
   otherPlan: (title: string) => `It holds a plan with another title, “${title}”.`,
+  sharedName: (title: string) =>
+    `Your plan “${title}” also has this name. Change it in one of them, or one’s file will replace the other’s.`,
   noCode: 'This plan’s link is too long for a QR code, so the projected cover has none.',
-  noCodeRemedy: 'It gets one once the plan is hosted at a short address.',
+  noCodeRemedy: 'It gets one once this version of the plan is hosted at a short address.',
 }
 
 const fr: typeof en = {
@@ -61,7 +63,7 @@ const fr: typeof en = {
   checking: 'Vérification du fichier hébergé…',
   states: {
     current:
-      'Le fichier hébergé est à jour\u202f: les pages de titre et «\u202fCopier le lien du plan\u202f» utilisent l’adresse courte.',
+      'Le fichier hébergé est à jour\u202f: les pages de titre et tout lien sans notes utilisent l’adresse courte.',
     outdated:
       'Le fichier hébergé n’est plus à jour. Tant que vous ne l’avez pas remplacé, les pages de titre et «\u202fCopier le lien du plan\u202f» utilisent le lien long.',
     hasNotes:
@@ -75,8 +77,10 @@ const fr: typeof en = {
   },
   lastAnswer: 'C’est la dernière réponse obtenue du site.',
   otherPlan: (title) => `Il contient un plan qui porte un autre titre, «\u202f${title}\u202f».`,
+  sharedName: (title) =>
+    `Votre plan «\u202f${title}\u202f» porte aussi ce nom. Changez-le dans l’un des deux, sinon le fichier de l’un remplacera celui de l’autre.`,
   noCode: 'Le lien de ce plan est trop long pour un QR code\u202f: la page de titre projetée n’en a donc pas.',
-  noCodeRemedy: 'Elle en aura un dès que le plan sera hébergé à une adresse courte.',
+  noCodeRemedy: 'Elle en aura un dès que cette version du plan sera hébergée à une adresse courte.',
 }
 
 export const hostingTexts = { en, fr }
