@@ -462,6 +462,13 @@ test.each([
   ])
 })
 
+test('two regions that each have replicas keep different names', () => {
+  const { kinds } = chart(
+    'Users --> LB --> A[API 1] & B[API 2] & C[API 3] & D[API 4]\nA & B --> E[(EU DB)]\nC & D --> U[(US DB)]',
+  )
+  expect([kinds['API 1'], kinds['API 3']]).toEqual(['service × 2', 'service × 2'])
+})
+
 test.each([
   ['share their database', 'A --> DB[(Orders)]\nB --> DB'],
   ['read from a standby', 'A --> DB[(Orders primary)]\nB --> R[(Orders replica)]'],

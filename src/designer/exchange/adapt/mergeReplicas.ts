@@ -26,7 +26,10 @@ const stemOf = (box: Box): string => partsOf(box).join('')
 export function mergeReplicas(sketch: Sketch): Sketch {
   for (const box of sketch.boxes) {
     const twins = twinsOf(box, sketch)
-    if (twins.length > 1) return mergeReplicas(merge(twins, stemOf(box), sketch, texts.mergedReplicas))
+    if (twins.length < 2) continue
+    // Two regions that each have replicas must not end up with one name.
+    const isStemTaken = sketch.boxes.some((other) => stemOf(other) === stemOf(box) && areApart(box, other, sketch))
+    return mergeReplicas(merge(twins, isStemTaken ? box.name : stemOf(box), sketch, texts.mergedReplicas))
   }
   return sketch
 }
@@ -102,11 +105,18 @@ function twinsOf(box: Box, sketch: Sketch): Box[] {
       !hasStandbys(other) &&
       isAlike(other),
   )
-  // Boxes that each use a database of their own, as shards or regions do, cannot stand in for one another.
-  const hasOwnData = (one: Box, other: Box) =>
-    targetsOf(sketch, one).some((target) => target.kind === 'database' && !targetsOf(sketch, other).includes(target))
-  const areApart = twins.some((one) => twins.some((other) => hasOwnData(one, other) && hasOwnData(other, one)))
-  return areApart ? twins.filter((other) => !hasOwnData(box, other) && !hasOwnData(other, box)) : twins
+  const isSplit = twins.some((one) => twins.some((other) => areApart(one, other, sketch)))
+  return isSplit ? twins.filter((other) => !hasOwnData(box, other, sketch) && !hasOwnData(other, box, sketch)) : twins
+}
+
+/** Boxes that each use a database of their own, as shards or regions do, cannot stand in for one another. */
+function areApart(one: Box, other: Box, sketch: Sketch): boolean {
+  return hasOwnData(one, other, sketch) && hasOwnData(other, one, sketch)
+}
+
+function hasOwnData(one: Box, other: Box, sketch: Sketch): boolean {
+  const othersTargets = targetsOf(sketch, other)
+  return targetsOf(sketch, one).some((target) => target.kind === 'database' && !othersTargets.includes(target))
 }
 
 /** Returns the sketch with one box for all the `twins`, in the place of the first. */
