@@ -126,6 +126,24 @@ describe('playing', () => {
     expect(playhead()).toBeGreaterThanOrEqual(30_100_000)
   })
 
+  test('stays where it was sent if a fault is added beyond what the waiting frames show', async () => {
+    const load = async () => toyPattern
+    const workers = createFakeWorkers(load, 6)
+    const { useSession, usePlayback, playhead, frames, settle } = createTestSession(workers, load)
+    await useSession.getState().open({ ...baseRun, until: 60_000_000 }, { playing: false })
+    for (const phase of ['in', 'in', 'out'] as const) {
+      workers.step(phase)
+      await null
+    }
+    usePlayback.getState().pause()
+    usePlayback.getState().seek(50_000_000)
+    expect(frames.current().t).toBeLessThan(40_000_000)
+    useSession.getState().addInterventions({ kind: 'crash', node: 'n1', at: 40_000_000 })
+    await settle()
+
+    expect(playhead()).toBe(50_000_000)
+  })
+
   test('ends where a limit stopped the run', async () => {
     const { playback, frame } = await openSession({
       ...baseRun,
