@@ -194,6 +194,11 @@ test('a crash at the instant of the commit keeps the decision', async ({ page })
   }
   await choose(coordinator, /^Crash/)
   await expect(told).toContainText('commit decided → node crashed')
+  await page.keyboard.press('PageUp')
+  await expect(told).not.toContainText('node crashed')
+  await expect(page.getByRole('button', { name: /^Restart/ })).toHaveCount(0)
+  await choose(coordinator, /^Crash/)
+  await expect(told).toContainText('commit decided → node crashed')
   await choose(coordinator, /^Restart/)
   await expect(current).toHaveAccessibleName(/^commit decided/)
 })
@@ -204,8 +209,10 @@ test('a proposer’s chart gives its ballot and its counts', async ({ page }) =>
   await expect(told.getByRole('listitem')).toHaveText([
     'ballot 11',
     'promises: 2 of 2 needed',
-    'acceptances: 2 of 2 needed',
+    'acceptances: 0 of 2 needed',
   ])
+  await page.keyboard.press('PageDown')
+  await expect(told).toContainText('acceptances: 2 of 2 needed')
 })
 
 test('of two runs, only the one that has the chart stays on screen', async ({ page }) => {

@@ -58,7 +58,9 @@ function findFaultsToRepair(): Intervention[] {
   if (!run || !pattern || !topology) return []
   const frame = frames.current()
   const nodes = Object.values(frame.snapshot.nodes)
-  const faults = findLastingFaults(run, pattern, topology.nodes, nodes, interventionTimeOf(frame))
+  // After a step back, a fault can be just ahead of the playhead. It has not been shown.
+  const t = frame.playing ? interventionTimeOf(frame) : frame.t
+  const faults = findLastingFaults(run, pattern, topology.nodes, nodes, t)
   if (!isTask(run)) return faults
   const challenge = findChallenge(pattern, run.challenge)
   const given = challenge ? challengeRun(pattern, challenge) : openedRunOf(run, past)

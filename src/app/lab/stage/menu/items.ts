@@ -28,7 +28,7 @@ import type { Selection } from '../../../../view/selection.ts'
 import type { Messages } from '../../../ui/i18n/allTexts.ts'
 import { screenHas } from '../../../ui/state/screenMode.ts'
 import { useUiStore } from '../../../ui/state/uiStore.ts'
-import { activeInterventions, interventionTime, isEndedBy } from '../../faults/activeFaults.ts'
+import { activeInterventions, interventionTime, isEndedBy, isJustAhead } from '../../faults/activeFaults.ts'
 import { findActionRestriction, findRestriction } from '../../faults/restrictions.ts'
 import { currentToolContext } from '../../faults/toolsetOf.ts'
 import { performAction } from '../performAction.ts'
@@ -105,7 +105,7 @@ function isAllowed(action: StageAction, { run, pattern }: MenuContext): boolean 
 function isPossible(action: StageAction, { run, pattern }: MenuContext): boolean {
   // Any further line follows from the first, and the run is extended for it.
   const [line] = action.type === 'intervene' ? action.interventions : []
-  if (!line) return true
+  if (!line || isJustAhead(line)) return true
   return 'run' in validateEdit(run, withRoomForGesture(startTime(line), addInterventions(line)(run), pattern), pattern)
 }
 
