@@ -153,7 +153,7 @@ function changeRow(
     { email: row.email.replace('example', 'exmaple') },
     { number: row.number.replace('27', '72') },
   )
-  const twins = Object.entries(PIECES).flatMap(([key, [a, b]]) => {
+  const twins = Object.entries(PIECES).flatMap(([key, [a, b]]): Partial<FormRow> | [] => {
     const own = row[key as keyof typeof PIECES]
     return own === a ? { [key]: b } : own === b ? { [key]: a } : []
   })
