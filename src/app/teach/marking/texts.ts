@@ -80,7 +80,7 @@ const en = {
   rowsShown: (first: number, last: number, total: number) => `${first} to ${last} of ${total}`,
   strayEntries: 'What you entered while the file was read with other columns belongs to no row, and will be deleted.',
   update: 'Update',
-  updateAndDelete: 'Update and delete these entries',
+  updateAndDelete: 'Update, and delete the entries not moved',
   openAsOtherClass: 'Open as another class',
   updated: ({ added, changed, removed, unchanged }: RowCounts) =>
     `${added} new ${enFormat.plural(added, 'row', 'rows')}, ${changed} changed, ${removed} removed, ${unchanged} unchanged.`,
@@ -226,7 +226,7 @@ const fr: typeof en = {
   strayEntries:
     'Ce que vous avez saisi quand le fichier était lu avec d’autres colonnes ne correspond à aucune ligne, et sera supprimé.',
   update: 'Actualiser',
-  updateAndDelete: 'Actualiser et supprimer ces saisies',
+  updateAndDelete: 'Actualiser, et supprimer les saisies non reportées',
   openAsOtherClass: 'Ouvrir comme une autre classe',
   updated: ({ added, changed, removed, unchanged }) =>
     [
