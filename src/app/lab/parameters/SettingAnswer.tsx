@@ -48,11 +48,12 @@ export function SettingAnswer({ parameter, formerValue, job, leavesOutFault }: S
  * come and grow above them. Returns a function that stops.
  */
 function keepInView(answer: HTMLElement): () => void {
-  const observer = new ResizeObserver(() => {
+  const scroll = () => {
     answer.scrollIntoView({ block: 'nearest' })
     const control = answer.previousElementSibling?.querySelector('input, select')
     control?.scrollIntoView({ block: 'nearest' })
-  })
+  }
+  const observer = new ResizeObserver(() => requestAnimationFrame(scroll))
   observer.observe(answer.closest('[data-has-card]') ?? answer)
   const listening = new AbortController()
   const stop = () => {

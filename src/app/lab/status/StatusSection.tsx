@@ -25,13 +25,13 @@ export function StatusSection({ pattern }: { readonly pattern: Pattern }) {
   const variant = useVariantTitle(openSide)
   const title = isPair ? texts.about(variant) : texts.title
   const section = useRef<HTMLElement>(null)
-  // This is not `useSize`, because what follows the section must be able to scroll clear of it within the same frame.
+  // This is not `useSize`, because `SettingAnswer` scrolls clear of the section in the very next frame.
   useLayoutEffect(() => {
     const element = section.current
     if (!element) return
-    const observer = new ResizeObserver(() =>
-      element.parentElement?.style.setProperty('--status-height', `${element.offsetHeight}px`),
-    )
+    const publish = () => element.parentElement?.style.setProperty('--status-height', `${element.offsetHeight}px`)
+    // A change of style during the notification can be reported as a loop.
+    const observer = new ResizeObserver(() => requestAnimationFrame(publish))
     observer.observe(element)
     return () => observer.disconnect()
   }, [])
