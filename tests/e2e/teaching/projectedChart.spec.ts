@@ -209,10 +209,10 @@ test('a proposer’s chart gives its ballot and its counts', async ({ page }) =>
   await expect(told.getByRole('listitem')).toHaveText([
     'ballot 11',
     'promises: 2 of 2 needed',
-    'acceptances: 0 of 2 needed',
+    'acceptances received: 0 of 2 needed',
   ])
   await page.keyboard.press('PageDown')
-  await expect(told).toContainText('acceptances: 2 of 2 needed')
+  await expect(told).toContainText('acceptances received: 2 of 2 needed')
 })
 
 test('of two runs, only the one that has the chart stays on screen', async ({ page }) => {

@@ -20,8 +20,8 @@ export const ballotValues: ChartValues<History, PaxosSettings> = {
       },
     ]
     const accepted = {
-      en: `acceptances: ${votes.length} of ${majority} needed`,
-      fr: `acceptations\u202f: ${votes.length} sur ${majority} requises`,
+      en: `acceptances received: ${votes.length} of ${majority} needed`,
+      fr: `acceptations reçues\u202f: ${votes.length} sur ${majority} requises`,
     }
     return value === null ? phrases : [...phrases, accepted]
   },
