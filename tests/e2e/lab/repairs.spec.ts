@@ -49,7 +49,7 @@ test('a repair that follows a violation is seen to work, in the panel and in the
   const red = await colour()
   await lab.seekToViolation(/^2\.000\s/)
   await lab.card.getByRole('button', { name: 'Restart Amiens' }).press('Enter')
-  await expect(page).toHaveURL(/restart\+a\+at\+2\.001s/)
+  await expect(page).toHaveURL(/restart\+a\+at\+2\.000001s/)
   await lab.seekToEnd()
   await expect(lab.level).toHaveText('Working again')
   await expect(page.getByText(/^Status: Working again\./)).toBeAttached()

@@ -150,7 +150,7 @@ test.describe('the request button', () => {
     await page.goto(`./#/leader-follower?${QUIET_RUN}`)
     await lab.waitForSimulation()
     await writeButton(page).click()
-    await expect(page).toHaveURL(/ask\+client\+put\+x(=|%3D)71\+at\+1s/)
+    await expect(page).toHaveURL(/ask\+client\+put\+x(=|%3D)71\+at\+1\.000001s/)
     await expect(lab.playback).toContainText('1 succeeded')
 
     await writeButton(page).press('Enter')

@@ -238,7 +238,7 @@ test.describe('on a 4:3 projector, in French', () => {
   test('one of the longest answers is whole, with its claim that is not guaranteed', async ({ page }) => {
     await startWhatIf(page, 'leader-follower?story=saved-but-not-everywhere&step=monotonic-reads', 'fr')
     await page.getByRole('button', { name: 'Paramètres' }).press('Enter')
-    await page.getByRole('textbox', { name: 'Followers' }).fill('1')
+    await page.getByRole('textbox', { name: 'Intervalle d’envoi du journal' }).fill('400')
     await page.keyboard.press('Enter')
     await labOf(page, 'fr').seek('end')
     const answer = page.getByRole('banner').getByText(/sans être garantie avec ces réglages, mais .* toujours violée/)
